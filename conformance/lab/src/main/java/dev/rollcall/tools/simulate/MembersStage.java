@@ -25,7 +25,7 @@ import dev.rollcall.tools.simulate.cluster.Violation;
 import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import dev.rollcall.tools.simulate.scenario.GuaranteeScenario;
 import dev.rollcall.tools.simulate.scenario.GuaranteeScenario.Outcome;
-import dev.rollcall.tools.simulate.schedule.LastingSplits;
+import dev.rollcall.tools.simulate.schedule.LastingFaults;
 import dev.rollcall.tools.simulate.schedule.Schedule;
 import dev.rollcall.tools.simulate.schedule.ScheduleFile;
 import dev.rollcall.tools.simulate.schedule.ScheduleGenerator;
@@ -61,7 +61,7 @@ import java.util.stream.Stream;
 
 /**
  * The stage "members" of {@code scripts/verify}. It runs whole members through a schedule for each witness trace, the
- * {@link LastingSplits}, and fixed random schedules. Runs with the journal are validated against the specification.
+ * {@link LastingFaults}, and fixed random schedules. Runs with the journal are validated against the specification.
  * Runs without it cover group commit, which the journal disables. It also runs each {@link GuaranteeScenario}.
  */
 public final class MembersStage implements SimulationStage {
@@ -155,10 +155,10 @@ public final class MembersStage implements SimulationStage {
       Optional.of(ItfReader.readAll(file)).filter(WitnessSchedule::fits).ifPresent(traces::add);
     }
     return new MembersStage(build.specifiedIn(options.specDir()), testsUpperLayers)
-        .run(options, traces, LastingSplits.all(), seeds, progress);
+        .run(options, traces, LastingFaults.all(), seeds, progress);
   }
 
-  Result run(VerifyOptions options, List<Trace> traces, Map<String, Schedule> splits, int seeds,
+  Result run(VerifyOptions options, List<Trace> traces, Map<String, Schedule> lasting, int seeds,
       IntFunction<Progress> progress) throws IOException {
     long began = System.nanoTime();
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.WITH_APPLICATIONS);
@@ -173,7 +173,7 @@ public final class MembersStage implements SimulationStage {
       jobs.add(() -> run("a leave during starts, seed " + seed, WorkerSchedules.leave(seed), false));
       jobs.add(() -> run("a loss of commits, seed " + seed, WorkerSchedules.loss(seed), false));
     });
-    splits.forEach((name, split) -> jobs.add(() -> run(name, split, false)));
+    lasting.forEach((name, schedule) -> jobs.add(() -> run(name, schedule, false)));
     traces.forEach(trace -> jobs.add(() -> run(trace)));
     List<Run> runs;
     List<GuaranteeScenario> scenarios = scenarios(seeds);

@@ -30,7 +30,7 @@ import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import dev.rollcall.tools.simulate.cluster.SimulatedObserver;
-import dev.rollcall.tools.simulate.schedule.LastingSplits;
+import dev.rollcall.tools.simulate.schedule.LastingFaults;
 import dev.rollcall.tools.simulate.schedule.Schedule;
 import dev.rollcall.tools.simulate.schedule.ScheduleFile;
 import dev.rollcall.tools.simulate.schedule.ScheduleGenerator;
@@ -236,7 +236,7 @@ class MembersStageTest {
   void a_node_outside_the_cluster_that_names_a_primary_is_reported() {
     MemberBuild remembers =
         Builds.answering("primary", real -> none -> Optional.of(new PrimaryInfo(NodeId.of("n1"), 1, 1, Instant.EPOCH)));
-    Schedule leave = LastingSplits.all().get("a lasting 1:1 split with 1 vote and a leave of n2");
+    Schedule leave = LastingFaults.all().get("a lasting 1:1 split with 1 vote and a leave of n2");
 
     assertThat(new Simulation(leave, remembers, false).run().broken()).containsExactly("DepartedNodeNamesNoPrimary");
   }

@@ -151,7 +151,7 @@ public final class FleetApplications {
         (application, name, isStart) -> inCallback(process, name, isStart && !name.isElection()));
   }
 
-  /** Starts a fault that delays the callbacks of the node: SLOW_CALLBACKS or HANG_STARTS. */
+  /** Starts a fault that delays the callbacks of the node: SLOW_CALLBACKS, HANG_STARTS or HANG_DRAINS. */
   public void delay(FleetMember member, InjectedFault fault, Duration time) {
     faultsToChange(member).delays.put(fault, time);
   }
@@ -328,10 +328,8 @@ public final class FleetApplications {
         sleep(process, REENTRY_INTERVAL_NANOS);
       }
     }
-    Duration hang = own.delays.get(InjectedFault.HANG_STARTS);
-    if (hang != null && startsActor) {
-      fleet.countFault(InjectedFault.HANG_STARTS);
-      sleep(process, hang.toNanos());
+    if (startsActor) {
+      hang(process, own, InjectedFault.HANG_STARTS);
     }
     Duration slow = own.delays.get(InjectedFault.SLOW_CALLBACKS);
     if (slow != null) {
@@ -344,6 +342,14 @@ public final class FleetApplications {
       // Simulate a health check that arrives before the member has released the failed actor.
       process.inBackground(process.api()::health);
       throw new Application.Failure();
+    }
+  }
+
+  private void hang(SimulatedProcess process, CallbackFaults active, InjectedFault fault) {
+    Duration time = active.delays.get(fault);
+    if (time != null) {
+      fleet.countFault(fault);
+      sleep(process, time.toNanos());
     }
   }
 
@@ -366,6 +372,7 @@ public final class FleetApplications {
       checkRefusal(process, requestLock(process), true);
     }
     call(process, 2);
+    hang(process, faults.getOrDefault(process.member().node(), CallbackFaults.NONE), InjectedFault.HANG_DRAINS);
     CompletableFuture<Void> drained = new CompletableFuture<>();
     fleet.time().at(fleet.time().nowNanos() + (isHealed ? 0 : random.nextLong(MAX_GAP_NANOS)),
         () -> process.inBackground(() -> drained.complete(null)));

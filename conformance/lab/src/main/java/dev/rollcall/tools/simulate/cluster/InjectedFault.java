@@ -17,5 +17,6 @@ public enum InjectedFault {
   FAIL_CALLBACKS,
   REENTER_CALLBACKS,
   HANG_STARTS,
+  HANG_DRAINS,
   FAIL_WORKERS
 }

@@ -86,7 +86,7 @@ public final class ScheduleSteps {
         process.inBackground(() -> applications().call(process, (int) entry.number()));
         applications().contend((int) entry.number());
       });
-      case SLOW_CALLBACKS, HANG_STARTS ->
+      case SLOW_CALLBACKS, HANG_STARTS, HANG_DRAINS ->
           each(entry, member -> true, member -> applications().delay(member, entry.action().fault(), entry.time()));
       case FAIL_CALLBACKS, REENTER_CALLBACKS, FAIL_WORKERS ->
           each(entry, member -> true, member -> applications().inject(member, entry.action().fault(), entry.number()));

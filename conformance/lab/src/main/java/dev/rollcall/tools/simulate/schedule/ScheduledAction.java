@@ -63,6 +63,7 @@ public enum ScheduledAction {
   FAIL_CALLBACKS(0, Argument.RATE),
   REENTER_CALLBACKS(0, Argument.RATE),
   HANG_STARTS(0, Argument.TIME),
+  HANG_DRAINS(0, Argument.TIME),
   FAIL_WORKERS(0, Argument.RATE),
   HEAL_CALLBACKS(0);
 
@@ -111,7 +112,7 @@ public enum ScheduledAction {
    */
   boolean isCountedOnInjection(Schedule.Entry entry) {
     return argument == Argument.RATE || this == SLOW_STORE || this == SLOW_CALLBACKS || this == HANG_STARTS
-        || (this == NODE_PAUSE && entry.argument() != null);
+        || this == HANG_DRAINS || (this == NODE_PAUSE && entry.argument() != null);
   }
 
   @Override
@@ -130,7 +131,7 @@ public enum ScheduledAction {
         json -> duration(json, Duration.ofMillis(1), Duration.ofMinutes(1))),
     /** How many calls the application makes. */
     CALLS("a whole number from 1 to 1000", false, json -> (int) number(json, 1, 1000)),
-    /** The maximum duration of a slow callback, how long an actor hangs during startup, or the span of lost commits. */
+    /** The maximum duration of a slow callback, how long a start or a drain hangs, or the span of lost commits. */
     TIME("a duration from PT0.001S to PT1H", false, json -> duration(json, Duration.ofMillis(1), Duration.ofHours(1))),
     /** The fraction of commits, watches, callbacks or workers that the fault affects. */
     RATE("a number from 0 to 1", false, json -> number(json, 0, 1)),

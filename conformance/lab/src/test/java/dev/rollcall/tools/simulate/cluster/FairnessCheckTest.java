@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.Attempt;
@@ -12,9 +13,14 @@ import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.ProtocolAction;
+import dev.rollcall.protocol.SteppedCluster;
+import dev.rollcall.protocol.TestProcess;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.history.Guarantee;
-import dev.rollcall.tools.simulate.schedule.LastingSplits;
+import dev.rollcall.tools.simulate.schedule.LastingFaults;
 import dev.rollcall.tools.simulate.schedule.Schedule;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
 import dev.rollcall.tools.simulate.schedule.ScheduleGenerator;
@@ -23,13 +29,34 @@ import dev.rollcall.tools.simulate.schedule.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows that the rule fails for each step that members omit, and passes the shipped members in the same run. */
 class FairnessCheckTest {
+  private static final String NO_PRIMARY = "The store names only an Active node as primary";
+  /** The states in which an action cannot stay enabled, although its guards on the record allow it, and why. */
+  private static final Map<Omission, String> CANNOT_LAST = Map.of(
+      new Omission("MarkNodeFailed", NodeState.JOINING),
+      "It needs a quorum, and then the node becomes Active. The option joinAwaitsProbes delays that, but no schedule"
+          + " sets it",
+      new Omission("PrimaryStepDown", NodeState.JOINING), NO_PRIMARY,
+      new Omission("PrimaryStepDown", NodeState.LEAVING), NO_PRIMARY,
+      new Omission("PrimaryStepDown", NodeState.FAILED), NO_PRIMARY);
+
+  /** A member never takes the action while its node's record is in the state. */
+  record Omission(String action, NodeState state) {
+    boolean isNamedBy(Violation violation) {
+      return violation.guarantee() == Guarantee.FAIR_STEPS_ARE_TAKEN && violation.why().startsWith(action + "(")
+          && violation.why().contains("Its node is " + state.specName());
+    }
+  }
+
   /** Returns members that take the action only under a further condition, of which the specification knows nothing. */
   private static MemberBuild takingOnlyIf(String name, Predicate<Attempt> condition) {
     ProtocolAction action = Protocol.standard().action(name);
@@ -44,7 +71,7 @@ class FairnessCheckTest {
   }
 
   private static Schedule split(String description) {
-    return LastingSplits.all().get("a lasting " + description);
+    return LastingFaults.all().get("a lasting " + description);
   }
 
   private static Schedule schedule(int nodes, Entry... entries) {
@@ -69,23 +96,53 @@ class FairnessCheckTest {
         });
   }
 
+  /** Returns whether the action's guards on the node's own record allow it, for the record's owner or for another. */
+  private static boolean allows(ProtocolAction action, NodeState state) {
+    List<Guard<? super Attempt>> guards = new ArrayList<>(action.guards());
+    guards.removeIf(guard -> guard.refusal() != Refusal.NOT_IN_THIS_STATE && guard.refusal() != Refusal.FENCED);
+    guards.add(new Guard<>("allowed", Refusal.NO_QUORUM, attempt -> false));
+    ProtocolAction probe = GuardedAction.withGuards(action, guards);
+
+    SteppedCluster cluster = new SteppedCluster();
+    TestProcess owner = cluster.member("n1");
+    NodeRecord record = cluster.registry().existingRecord(owner.id);
+    StoreFixture.commit(cluster.store, transaction -> Registry.writable(transaction, cluster.keys).putRecord(owner.id,
+        state == NodeState.LEFT ? null : Builds.with(record, "state", state)));
+    TestProcess target = action.hasTarget() ? cluster.process("n2") : null;
+    return Stream.of(owner, cluster.process("n1"))
+        .anyMatch(process -> process.tries(probe, target).isRefused(Refusal.NO_QUORUM));
+  }
+
+  /** Returns each fair action of the specification, in each state that its guards allow. */
+  private static List<Omission> allOmissions() {
+    return LivenessSpec.fairSteps().stream().map(FairStep::action).distinct()
+        .flatMap(action -> Stream.of(NodeState.values()).filter(state -> allows(action, state))
+            .map(state -> new Omission(action.name(), state)))
+        .toList();
+  }
+
+  static Stream<Omission> lastingOmissions() {
+    return allOmissions().stream().filter(omission -> !CANNOT_LAST.containsKey(omission));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-      "NodeJoinComplete, 2:1 split with 1 vote and a join apart from n3",
-      "NodeLeaveComplete, 1:1 split with 1 vote and a leave of n2",
-      "ElectPrimary, 2:1 split with 1 vote and a resignation",
-      "PrimaryStepDown, 1:2 split with 1 vote and no other event",
-      "DetectFailure, 2:1 split with 2 votes and a crash of n3",
-      "MarkNodeFailed, 2:1 split with 2 votes and a crash of n3",
-      "SyncViews, 1:1 split with 1 vote and a leave of n2"})
-  void an_omitted_step_is_found_while_the_split_lasts(String action, String split) {
-    assertOmissionIsFound(action, split(split));
+  @MethodSource("lastingOmissions")
+  void the_quick_set_reports_the_omission_of_each_fair_action_in_each_state(Omission omission) {
+    MemberBuild omitting =
+        takingOnlyIf(omission.action(), attempt -> attempt.registry().state(attempt.self()) != omission.state());
+
+    Optional<Schedule> reporting = LastingFaults.all().values().stream()
+        .filter(schedule -> violations(schedule, omitting).stream().anyMatch(omission::isNamedBy)).findFirst();
+
+    assertThat(reporting).withFailMessage("No schedule reports a member that omits %s while its node is %s."
+        + " Add one to LastingFaults, or add a reason to CANNOT_LAST.", omission.action(), omission.state().specName())
+        .isPresent();
+    assertThat(violations(reporting.orElseThrow(), MemberActions.STANDARD)).isEmpty();
   }
 
   @Test
-  void a_failed_process_must_give_up_its_incarnation() {
-    assertOmissionIsFound("NodeRecover",
-        schedule(2, at(5, ScheduledAction.NODE_PAUSE, "n2"), at(70, ScheduledAction.NODE_RESUME, "n2")));
+  void each_reason_is_for_an_omission_that_the_guards_allow() {
+    assertThat(allOmissions()).containsAll(CANNOT_LAST.keySet());
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
-import dev.rollcall.tools.simulate.schedule.LastingSplits;
+import dev.rollcall.tools.simulate.schedule.LastingFaults;
 import dev.rollcall.tools.simulate.schedule.Schedule;
 import dev.rollcall.tools.simulate.schedule.Simulation;
 import java.io.IOException;
@@ -50,7 +50,7 @@ class LivenessSpecTest {
   void a_new_fair_action_is_checked_without_being_listed_again() throws IOException {
     Path spec = edited("WF_vars(Progress \\/ LinksHeal)",
         "WF_vars(Progress \\/ LinksHeal) /\\ \\A d, t \\in Nodes : WF_vars(NodeForget(d, t))");
-    Schedule crash = LastingSplits.all().get("a lasting 1:1 split with 1 vote and a crash of n2");
+    Schedule crash = LastingFaults.all().get("a lasting 1:1 split with 1 vote and a crash of n2");
 
     assertThat(new Simulation(crash, MemberActions.STANDARD.specifiedIn(spec), false).run().violations())
         .singleElement().asString().contains("NodeForget(n1, n2) has been", "WF_vars(NodeForget(d, t)) in LiveSpec");
