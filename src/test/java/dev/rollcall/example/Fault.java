@@ -1,7 +1,7 @@
 package dev.rollcall.example;
 
 /** The faults under which each sample of the guides on members, elections, locks and actors runs. */
-enum Fault {
+public enum Fault {
   /** The store refuses all nodes until their leases have expired. */
   OUTAGE,
   /** Like {@link #OUTAGE}, but calls wait instead of failing. */

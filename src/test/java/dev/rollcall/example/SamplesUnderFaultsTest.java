@@ -18,14 +18,14 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Runs each {@link Scenario} under each {@link Fault}. They mostly wait for leases, so they run in parallel. */
 @Tag("realtime")
-class SamplesUnderFaultsTest {
+public class SamplesUnderFaultsTest {
   /** The longest scenarios come first. */
   private static final List<Class<?>> SCENARIOS =
       List.of(ActorScenarios.class, MemberScenarios.class, ElectionScenarios.class, LockScenarios.class);
   private static final int PARALLEL_RUNS = 14;
 
   /** Returns the methods of the scenario classes that are not private and take only a {@link Scenario}. */
-  static List<Method> scenarios() {
+  public static List<Method> scenarios() {
     return SCENARIOS.stream()
         .flatMap(type -> Arrays.stream(type.getDeclaredMethods()).sorted(Comparator.comparing(Method::getName)))
         .filter(method -> !Modifier.isPrivate(method.getModifiers())

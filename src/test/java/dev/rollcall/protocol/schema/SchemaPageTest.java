@@ -9,6 +9,7 @@ import dev.rollcall.MembershipChange.Kind;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
+import dev.rollcall.repository.SchemaPage;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Versionstamp;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.rollcall.runtime.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.NodeId;
-import dev.rollcall.protocol.schema.SchemaPage;
+import dev.rollcall.repository.SchemaPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.rollcall.example;
+package dev.rollcall.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.rollcall.example.Fault;
+import dev.rollcall.example.SamplesUnderFaultsTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +34,7 @@ class SnippetsTest {
   private static final Pattern BLOCK = Pattern.compile("^```java\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern IMPORT = Pattern.compile("^import .*\\b(\\w+);\n", Pattern.MULTILINE);
   private static final List<String> GUIDES_UNDER_FAULTS = List.of("members", "elections-and-locks", "actors");
-  /** {@link StoppingTest} and {@link RuntimeExamplesTest} cover these sections instead. */
+  /** {@code StoppingTest} and {@code RuntimeExamplesTest} cover these sections instead. */
   private static final Pattern SECTIONS_WITHOUT_FAULTS =
       Pattern.compile("^## (Graceful shutdown|Observers)$.*?(?=^## |\\z)", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern METHOD =

@@ -1,9 +1,10 @@
-package dev.rollcall.metrics;
+package dev.rollcall.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.NodeId;
+import dev.rollcall.metrics.MembershipMeters;
 import dev.rollcall.store.memory.MemoryStore;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tag;

@@ -1,4 +1,4 @@
-package dev.rollcall.example;
+package dev.rollcall.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.rollcall.tools.docs;
+package dev.rollcall.tools.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;

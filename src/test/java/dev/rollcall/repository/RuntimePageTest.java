@@ -1,14 +1,12 @@
-package dev.rollcall.runtime;
+package dev.rollcall.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorListener;
-import dev.rollcall.Complaint;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
-import dev.rollcall.runtime.core.MemberContext;
-import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.runtime.HealthReports;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -49,11 +47,7 @@ class RuntimePageTest {
   void the_manual_lists_every_health_issue_code_in_the_reported_order() throws IOException {
     List<String> listed = rows("troubleshooting.md", "## Health issues and log events").stream()
         .flatMap(row -> CODE.matcher(row.split("\\|")[1]).results()).map(found -> found.group(1)).toList();
-    ManualMember n1 = new ManualMember("n1", new MemoryStore());
-    MemberContext member = n1.core();
-    HealthReport withAllIssues = new HealthReport(member, List.of(), () -> false,
-        () -> Stream.of(Complaint.Code.values()).map(code -> new Complaint(code, "")));
-    assertThat(withAllIssues.read(member.process()).complaints()).extracting(issue -> issue.code().name())
+    assertThat(HealthReports.withAllIssues().complaints()).extracting(issue -> issue.code().name())
         .containsExactlyElementsOf(listed);
   }
 

@@ -1,4 +1,4 @@
-package dev.rollcall.tools.docs;
+package dev.rollcall.tools.repository;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.rollcall.protocol.schema;
+package dev.rollcall.repository;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.rollcall.tools.simulate;
+package dev.rollcall.tools.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,7 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.verify.VerifyOptions;
+import dev.rollcall.tools.simulate.MembersStage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
