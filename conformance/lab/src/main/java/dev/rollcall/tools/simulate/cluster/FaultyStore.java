@@ -140,12 +140,12 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   }
 
   /** Returns how many transactions the process has begun. */
-  long transactions() {
+  public long transactions() {
     return transactions;
   }
 
   /** Returns the time that the process has spent in {@link #sleep}, summed over its threads. */
-  Duration waited() {
+  public Duration waited() {
     return Duration.ofNanos(waitedNanos);
   }
 
@@ -360,7 +360,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     }
 
     /** Makes each range read time out if it begins in this range. */
-    void timeOutReadsOf(KeyRange range) {
+    public void timeOutReadsOf(KeyRange range) {
       timingOut = range;
     }
 

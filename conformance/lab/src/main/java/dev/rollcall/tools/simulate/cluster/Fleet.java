@@ -177,7 +177,7 @@ public final class Fleet {
     time.allowSleep();
   }
 
-  Latency latency() {
+  public Latency latency() {
     return latency;
   }
 
@@ -240,7 +240,7 @@ public final class Fleet {
   }
 
   /** Advances virtual time by a random part of the given time, so that what follows is out of step with the timers. */
-  void passUpTo(Duration max) {
+  public void passUpTo(Duration max) {
     time.pass(Duration.ofNanos(random.nextLong(max.toNanos())));
   }
 
@@ -317,7 +317,7 @@ public final class Fleet {
         .or(elections::recoveryBlocker);
   }
 
-  boolean hasRecovered() {
+  public boolean hasRecovered() {
     return recoveryBlocker().isEmpty();
   }
 

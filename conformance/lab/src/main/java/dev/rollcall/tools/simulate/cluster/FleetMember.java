@@ -274,7 +274,7 @@ public final class FleetMember {
   }
 
   /** Returns whether a process runs, is Active, and has its own node in its view. */
-  boolean isMember() {
+  public boolean isMember() {
     return process != null && api().state() == NodeState.ACTIVE && process().view().contains(node);
   }
 

@@ -96,7 +96,7 @@ public final class VirtualTime {
   }
 
   /** Blocks the calling task for the given virtual time while others run. Only scheduled tasks may call this. */
-  void sleep(long nanos) {
+  public void sleep(long nanos) {
     long atNanos = Math.max(nowNanos, nowNanos + nanos);
     if (maySleep && atNanos <= endNanos && (queue.isEmpty() || atNanos < queue.peek().atNanos)) {
       // No other task is due before the caller wakes up.

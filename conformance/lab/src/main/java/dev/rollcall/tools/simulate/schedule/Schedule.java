@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 public record Schedule(long seed, int nodes, MembershipConfig config, boolean probes, Duration lasts,
     List<Entry> entries, List<Latency> links, Members members) {
-  static final List<Latency> NO_LATENCY = List.of(Latency.NONE);
+  public static final List<Latency> NO_LATENCY = List.of(Latency.NONE);
 
   public Schedule {
     entries = entries.stream().sorted(Comparator.comparing(Entry::at)).toList();

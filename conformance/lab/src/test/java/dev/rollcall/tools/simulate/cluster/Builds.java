@@ -51,13 +51,15 @@ public final class Builds {
     List<RecordComponent> all = List.of(original.getClass().getRecordComponents());
     assertThat(all).map(RecordComponent::getName).contains(component);
     Class<?>[] types = all.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
-    return (R) BuildBridge.unchecked(() -> {
+    try {
       List<Object> values = new ArrayList<>();
       for (RecordComponent each : all) {
         values.add(each.getName().equals(component) ? value : each.getAccessor().invoke(original));
       }
-      return original.getClass().getConstructor(types).newInstance(values.toArray());
-    });
+      return (R) original.getClass().getConstructor(types).newInstance(values.toArray());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** Returns a build in which one method of the public API is replaced. */

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /** Sets up fleets for tests, and waits for them with assertions. */
 public final class Fleets {
   /** The lease of a {@linkplain #distant distant} fleet. */
-  static final Duration LEASE = Duration.ofSeconds(3);
+  public static final Duration LEASE = Duration.ofSeconds(3);
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private Fleets() {}
@@ -39,7 +39,7 @@ public final class Fleets {
   }
 
   /** Returns a checked fleet that has {@linkplain #settle settled}. */
-  static Fleet settled(int nodes, boolean probing, MembershipConfig config, long seed) {
+  public static Fleet settled(int nodes, boolean probing, MembershipConfig config, long seed) {
     Fleet fleet = checked(config, probing, seed);
     settle(fleet, nodes);
     return fleet;
@@ -50,7 +50,7 @@ public final class Fleets {
   }
 
   /** Returns a fleet without nodes or probes, whose store is a round trip away and expires old transactions. */
-  static Fleet distant(Duration roundTrip, long seed) {
+  public static Fleet distant(Duration roundTrip, long seed) {
     MembershipConfig config = MembershipConfig.builder().leaseDuration(LEASE).build();
     VirtualTime time = new VirtualTime();
     MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, time::nowNanos);
@@ -69,7 +69,7 @@ public final class Fleets {
   }
 
   /** Starts new nodes together, and lets them run for a minute after they have joined. */
-  static void settle(Fleet fleet, int nodes) {
+  public static void settle(Fleet fleet, int nodes) {
     start(fleet, nodes);
     fleet.time().pass(MINUTE);
   }
@@ -87,7 +87,7 @@ public final class Fleets {
   }
 
   /** Returns a running member that is not the primary. */
-  static FleetMember nonPrimary(Fleet fleet) {
+  public static FleetMember nonPrimary(Fleet fleet) {
     return fleet.members().stream().filter(each -> each.isRunning() && !each.isPrimary()).findFirst().orElseThrow();
   }
 
@@ -96,7 +96,7 @@ public final class Fleets {
   }
 
   /** Crashes the members one at a time, leaving enough time for each to be marked as failed. */
-  static void crashOneByOne(Fleet fleet, List<FleetMember> members) {
+  public static void crashOneByOne(Fleet fleet, List<FleetMember> members) {
     for (FleetMember member : members) {
       member.crash();
       fleet.time().pass(MINUTE);
@@ -111,7 +111,7 @@ public final class Fleets {
     return fleet.config().failureTimeout().multipliedBy(timeouts).plus(polls(fleet, polls));
   }
 
-  static double roundTrips(Fleet fleet, Duration duration) {
+  public static double roundTrips(Fleet fleet, Duration duration) {
     return (double) duration.toNanos() / fleet.latency().roundTrip().toNanos();
   }
 
@@ -127,7 +127,7 @@ public final class Fleets {
   }
 
   /** Advances time in steps of a tenth of a round trip until the condition holds, and returns the elapsed time. */
-  static Duration timeUntil(Fleet fleet, BooleanSupplier holds) {
+  public static Duration timeUntil(Fleet fleet, BooleanSupplier holds) {
     Duration roundTrip = fleet.latency().roundTrip();
     Duration step = roundTrip.isZero() ? Duration.ofMillis(5) : roundTrip.dividedBy(10);
     Duration within = fleet.config().leaseDuration().multipliedBy(20);
