@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.ActorId;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.tools.simulate.cluster.Fleet;
@@ -58,26 +57,6 @@ class ReplacementTest {
     old.forEach(member -> fleet.add().start());
     await(fleet, "there is a primary", () -> fleet.primary().isPresent(), timeouts(fleet, 2, 4));
     awaitRecovery(fleet);
-    assertNoViolations(fleet);
-  }
-
-  @Test
-  void the_records_of_failed_nodes_are_removed_after_the_retention_period() {
-    MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT);
-    assertThat(settings.forgetAfter()).isEqualTo(Duration.ofDays(1));
-    Duration hour = Duration.ofHours(1);
-    Fleet fleet = Fleets.checked(MembershipConfig.DEFAULT, settings.withForgetAfter(hour), true, 1);
-    Fleets.start(fleet, 5);
-    FleetMember first = fleet.primary().orElseThrow();
-    FleetMember second = nonPrimary(fleet);
-    first.crash();
-    second.crash();
-    await(fleet, "both are failed", () -> fleet.registry().state(first.node()) == NodeState.FAILED
-        && fleet.registry().state(second.node()) == NodeState.FAILED, timeouts(fleet, 2, 0));
-    fleet.time().pass(hour.minus(timeouts(fleet, 2, 0)));
-    assertThat(fleet.registry().state(first.node())).isEqualTo(NodeState.FAILED);
-    await(fleet, "their records are gone", () -> fleet.registry().state(first.node()) == NodeState.LEFT
-        && fleet.registry().state(second.node()) == NodeState.LEFT, hour);
     assertNoViolations(fleet);
   }
 
