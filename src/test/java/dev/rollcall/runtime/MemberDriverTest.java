@@ -176,14 +176,6 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_graceful_leave_does_not_report_a_lost_lease() {
-    n2.driver().leave();
-    n2.advance(LEASE.multipliedBy(2));
-    assertThat(n2.driver().state()).isEqualTo(NodeState.LEFT);
-    assertThat(n2.listener().events()).contains("left n2").doesNotContain("leaseLost");
-  }
-
-  @Test
   void a_join_completes_only_with_a_valid_lease() {
     HookedLink slow = new HookedLink(store);
     ManualMember n3 = new ManualMember("n3", slow);

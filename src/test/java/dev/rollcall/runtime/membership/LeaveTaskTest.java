@@ -83,6 +83,8 @@ class LeaveTaskTest {
     assertThat(n2.driver().primary()).isEmpty();
     assertThat(n2.driver().process().view().size()).isZero();
     assertThat(n2.driver().health().complaints()).isEmpty();
+    n2.advance(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
+    assertThat(n2.listener().events()).as("after the last lease would have expired").doesNotContain("leaseLost");
   }
 
   @Test
