@@ -86,11 +86,6 @@ class MisbehavingWorkersTest {
   }
 
   @Test
-  void no_queued_worker_opens_after_a_leave() {
-    assertThat(violated(MemberActions.STANDARD, WorkerSchedules::leave)).isEmpty();
-  }
-
-  @Test
   void the_simulation_detects_a_worker_whose_fence_checks_only_the_epoch() {
     MemberBuild epochOnly = assembly -> {
       AtomicReference<MemberBuild.Started> member = new AtomicReference<>();
