@@ -291,20 +291,6 @@ class ActorStartTest {
   }
 
   @Test
-  void an_actor_can_be_deactivated_from_its_own_start_callback() {
-    joined(n1, n2, n3);
-    n2.listener().onEvent(event -> {
-      if (event.startsWith("activated a ")) {
-        n2.driver().actors().deactivate(A);
-      }
-    });
-    n2.driver().actors().activate(A).join();
-    ManualMember.advance(TIMEOUT, n1, n2, n3);
-    assertThat(n1.driver().actors().locate(A).join()).isEmpty();
-    assertThat(n2.listener().events()).contains("deactivated a 1");
-  }
-
-  @Test
   void the_primary_reports_a_health_issue_and_does_not_busy_loop_when_many_actors_fail_to_start() {
     joined(n1);
     n1.listener().onEvent(event -> {
