@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.Refusal;
-import dev.rollcall.protocol.HookedStore;
 import dev.rollcall.protocol.NodeLeave;
 import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
 import java.util.Optional;
@@ -38,8 +38,8 @@ class ActivateActorTest {
 
   @Test
   void activation_checks_the_lease_against_a_clock_reading_taken_before_the_transaction_begins() {
-    HookedStore slow = new HookedStore(cluster.cluster.store);
-    slow.beforeNextBegin(() -> cluster.cluster.advance(cluster.cluster.config.leaseDuration()));
+    HookedLink slow = new HookedLink(cluster.cluster.store);
+    slow.onBegin(() -> cluster.cluster.advance(cluster.cluster.config.leaseDuration()));
     ActorOutcome outcome = n1.triesToActivate(A, n1.process.contextWith(slow));
     assertThat(outcome).isInstanceOf(ActorOutcome.Performed.class);
     assertThat(n1.process.hasLiveLease()).isFalse();

@@ -6,6 +6,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
 import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.Fault;
@@ -37,8 +38,8 @@ class SendHeartbeatTest {
   @Test
   void a_renewed_lease_is_measured_from_before_the_heartbeat_transaction_began() {
     ClockReading before = cluster.reading();
-    HookedStore slow = new HookedStore(cluster.store);
-    slow.beforeNextBegin(() -> cluster.advance(Duration.ofSeconds(1)));
+    HookedLink slow = new HookedLink(cluster.store);
+    slow.onBegin(() -> cluster.advance(Duration.ofSeconds(1)));
     StepOutcome outcome = new SendHeartbeat().perform(n2.contextWith(slow), n2.state, null);
     assertThat(outcome.process().lease().since()).isEqualTo(before);
   }

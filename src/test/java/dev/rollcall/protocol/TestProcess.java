@@ -6,6 +6,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
@@ -13,7 +14,7 @@ import dev.rollcall.store.memory.ScriptedStore;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** A process of a {@link SteppedCluster}, with methods that perform an action and assert its outcome. */
 public final class TestProcess {
@@ -22,17 +23,26 @@ public final class TestProcess {
   public ProcessState state = ProcessState.NEW;
 
   private final SteppedCluster cluster;
-  private final HookedStore store;
   private Fault nextFault = Fault.NONE;
+  private Runnable beforeNextCommit = () -> {};
 
   public TestProcess(SteppedCluster cluster, NodeId id, MembershipConfig config) {
     this.cluster = cluster;
     this.id = id;
-    this.store = new HookedStore(new ScriptedStore(cluster.store, transaction -> takeFault()));
-    LongSupplier clock = () -> cluster.nanos;
-    this.context = new NodeContext(id, "address-of-" + id, cluster.keys, store, clock,
-        cluster::wallTime, peer -> cluster.reaches(id, peer), config,
-        () -> new UUID(0, ++cluster.tokens), cluster.journal);
+    HookedLink link = new HookedLink(new ScriptedStore(cluster.store, transaction -> takeFault()));
+    link.onCall(this::beforeCall);
+    this.context = newContext(link, config, () -> new UUID(0, ++cluster.tokens));
+  }
+
+  TestProcess(SteppedCluster cluster, NodeId id, Store store) {
+    this.cluster = cluster;
+    this.id = id;
+    this.context = newContext(store, cluster.config, UUID::randomUUID);
+  }
+
+  private NodeContext newContext(Store store, MembershipConfig config, Supplier<UUID> tokens) {
+    return new NodeContext(id, "address-of-" + id, cluster.keys, store, () -> cluster.nanos, cluster::wallTime,
+        peer -> cluster.reaches(id, peer), config, tokens, cluster.journal);
   }
 
   /** Returns this process's context with a different store. */
@@ -56,8 +66,16 @@ public final class TestProcess {
 
   /** Runs the event between the reads and the commit of this process's next transaction. */
   public TestProcess during(Runnable event) {
-    store.beforeNextCommit(event);
+    beforeNextCommit = event;
     return this;
+  }
+
+  private void beforeCall(HookedLink.Call call) {
+    if (call.name().equals("tryCommit") || call.name().equals("commit")) {
+      Runnable event = beforeNextCommit;
+      beforeNextCommit = () -> {};
+      event.run();
+    }
   }
 
   public StepOutcome tries(ProtocolAction action) {

@@ -72,6 +72,15 @@ public final class HookedLink extends ForwardingStore {
     onCall = hook;
   }
 
+  /** Replaces the hook of {@link #onCall} with one that runs only before each transaction begins. */
+  public void onBegin(Runnable hook) {
+    onCall(call -> {
+      if (call.name().equals(BEGIN)) {
+        hook.run();
+      }
+    });
+  }
+
   /** Sets a function that replaces the outcome of each commit, after the store has executed it. */
   public void tells(UnaryOperator<CommitOutcome> change) {
     outcomes = change;

@@ -7,7 +7,6 @@ import dev.rollcall.Complaint;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
-import dev.rollcall.protocol.HookedStore;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
@@ -90,20 +89,13 @@ class MemberDriverTest {
 
   @Test
   void slow_transactions_do_not_stretch_the_heartbeat_interval() {
-    HookedStore slow = new HookedStore(store);
+    HookedLink slow = new HookedLink(store);
     ManualMember n3 = joined("n3", slow);
-    takesTime(slow, n3);
+    slow.onBegin(() -> n3.pauseFor(Duration.ofMillis(300)));
     long before = beats();
     int intervals = 40;
     ManualMember.advance(ManualMember.SETTINGS.heartbeatInterval().multipliedBy(intervals), n1, n2, n3);
     assertThat(beats() - before).isGreaterThanOrEqualTo(intervals);
-  }
-
-  private void takesTime(HookedStore slow, ManualMember member) {
-    slow.beforeNextBegin(() -> {
-      member.pauseFor(Duration.ofMillis(300));
-      takesTime(slow, member);
-    });
   }
 
   private long beats() {
@@ -167,10 +159,13 @@ class MemberDriverTest {
 
   @Test
   void a_lease_that_expires_during_a_store_call_is_reported_immediately() {
-    HookedStore slow = new HookedStore(store);
+    HookedLink slow = new HookedLink(store);
     ManualMember n3 = joined("n3", slow);
     n3.pauseFor(ManualMember.SETTINGS.heartbeatInterval());
-    slow.beforeNextBegin(() -> n3.pauseFor(LEASE.multipliedBy(2)));
+    slow.onBegin(() -> {
+      slow.onBegin(() -> {});
+      n3.pauseFor(LEASE.multipliedBy(2));
+    });
     n3.driver().run();
     assertThat(n3.listener().events()).contains("leaseLost");
   }

@@ -2,16 +2,14 @@ package dev.rollcall.protocol.fdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.MembershipConfig;
 import dev.rollcall.protocol.ChangeWatch;
 import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.NodeJoinComplete;
 import dev.rollcall.protocol.NodeLeave;
-import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SendHeartbeat;
-import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.SteppedCluster;
+import dev.rollcall.protocol.TestProcess;
 import dev.rollcall.protocol.schema.Damage;
-import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbCluster;
 import java.time.Duration;
@@ -25,15 +23,15 @@ import org.junit.jupiter.api.Test;
 class ChangeWatchOnAnyStoreTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
-  private final Keys keys = new Keys("test");
+  private final SteppedCluster cluster = new SteppedCluster();
   private final Store store;
-  private final ProtocolProcess n1;
-  private final ProtocolProcess n2;
+  private final TestProcess n1;
+  private final TestProcess n2;
 
   ChangeWatchOnAnyStoreTest(FdbCluster.Place place) {
     store = place.open();
-    n1 = member("n1");
-    n2 = member("n2");
+    n1 = cluster.processOn(store, "n1");
+    n2 = cluster.processOn(store, "n2");
   }
 
   @AfterEach
@@ -41,28 +39,19 @@ class ChangeWatchOnAnyStoreTest {
     store.close();
   }
 
-  private ProtocolProcess member(String id) {
-    return new ProtocolProcess(id, store, keys, MembershipConfig.DEFAULT, System::nanoTime, line -> {});
-  }
-
-  private static void does(ProtocolProcess member, ProtocolAction action) {
-    assertThat(member.tries(action, null)).as("%s by %s", action.name(), member.id)
-        .isInstanceOf(StepOutcome.Performed.class);
-  }
-
   @Test
   void the_watch_fires_when_the_view_or_the_primary_changes() throws Exception {
-    does(n1, new NodeJoin());
+    n1.does(new NodeJoin());
     try (ChangeWatch watch = new ChangeWatch(n1.context, Damage::raise)) {
       ChangeWatch.Seen seen = watch.poll(Long.MAX_VALUE);
       assertThat(seen.viewNumber()).isEqualTo(1);
-      does(n1, new SendHeartbeat());
-      does(n2, new NodeJoin());
-      does(n2, new NodeJoinComplete());
+      n1.does(new SendHeartbeat());
+      n2.does(new NodeJoin());
+      n2.does(new NodeJoinComplete());
       seen.mayHaveChanged().get(LONG.toSeconds(), TimeUnit.SECONDS);
       seen = watch.poll(Long.MAX_VALUE);
       assertThat(seen.viewNumber()).isEqualTo(2);
-      does(n1, new NodeLeave());
+      n1.does(new NodeLeave());
       seen.mayHaveChanged().get(LONG.toSeconds(), TimeUnit.SECONDS);
       assertThat(watch.poll(Long.MAX_VALUE).primary().holder()).isEmpty();
     }
@@ -70,7 +59,7 @@ class ChangeWatchOnAnyStoreTest {
 
   @Test
   void closing_a_watch_completes_its_future() {
-    does(n1, new NodeJoin());
+    n1.does(new NodeJoin());
     ChangeWatch watch = new ChangeWatch(n1.context, Damage::raise);
     for (int i = 0; i < 200; i++) {
       watch.poll(Long.MAX_VALUE);

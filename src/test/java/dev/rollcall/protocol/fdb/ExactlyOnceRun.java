@@ -1,6 +1,5 @@
 package dev.rollcall.protocol.fdb;
 
-import dev.rollcall.MembershipConfig;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.ElectPrimary;
 import dev.rollcall.protocol.NodeJoin;
@@ -10,9 +9,11 @@ import dev.rollcall.protocol.NodeLeaveComplete;
 import dev.rollcall.protocol.PrimaryStepDown;
 import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SendHeartbeat;
+import dev.rollcall.protocol.Settlement;
 import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.SteppedCluster;
 import dev.rollcall.protocol.SyncViews;
-import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.TestProcess;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
@@ -23,7 +24,7 @@ import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.fdb.FdbCluster;
 import dev.rollcall.store.fdb.FdbStore;
-import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -43,22 +44,19 @@ final class ExactlyOnceRun {
       new SyncViews(), new NodeLeave(), new NodeLeaveComplete());
 
   /** Two copies of one node: one uses the fault-free store, the other uses the store with injected faults. */
-  private record Pair(ProtocolProcess ideal, ProtocolProcess real) {}
+  private record Pair(TestProcess ideal, TestProcess real) {}
 
-  private final Keys keys = new Keys("test");
-  private final MemoryStore memory = new MemoryStore();
+  private final SteppedCluster cluster = new SteppedCluster();
   private final Store store;
   private final Random random;
   private final List<Pair> nodes;
-  private long nanos = 1_000;
+  private int unknowns;
 
   private ExactlyOnceRun(Store store, Random random) {
     this.store = store;
     this.random = random;
-    this.nodes = Stream.of("n1", "n2", "n3").map(id -> new Pair(
-        new ProtocolProcess(id, memory, keys, MembershipConfig.DEFAULT, () -> nanos, line -> {}),
-        new ProtocolProcess(
-            id, new HurriedStore(store, random), keys, MembershipConfig.DEFAULT, () -> nanos, line -> {})))
+    this.nodes = Stream.of("n1", "n2", "n3")
+        .map(id -> new Pair(cluster.process(id), cluster.processOn(new HurriedStore(store, random), id)))
         .toList();
   }
 
@@ -79,39 +77,43 @@ final class ExactlyOnceRun {
     for (int i = 0; i < STEPS; i++) {
       performed += run.step() ? 1 : 0;
     }
-    return List.of("performed " + performed,
-        "unknown " + run.nodes.stream().mapToInt(pair -> pair.real.unknowns()).sum());
+    return List.of("performed " + performed, "unknown " + run.unknowns);
   }
 
   private boolean step() {
-    nanos += 1_000_000;
+    cluster.advance(Duration.ofMillis(1));
     Pair node = nodes.get(random.nextInt(nodes.size()));
     ProtocolAction action = ACTIONS.get(random.nextInt(ACTIONS.size()));
-    if (action.actsWithoutStore() && node.ideal.leaseLeft().isZero()) {
+    if (action.actsWithoutStore() && !node.ideal.hasLiveLease()) {
       // Skip this action, because the two runs could diverge. With an expired lease, an injected outage would make the
       // node step down only on the faulty store.
       return false;
     }
-    boolean alone = action instanceof PrimaryStepDown && random.nextBoolean();
-    node.ideal.isolated(alone);
-    node.real.isolated(alone);
-    StepOutcome expected = node.ideal.tries(action, null);
+    if (action instanceof PrimaryStepDown && random.nextBoolean()) {
+      cluster.isolates(node.real);
+    }
+    StepOutcome expected = node.ideal.tries(action);
     StepOutcome outcome = untilAnswered(node.real, action);
-    node.ideal.isolated(false);
-    node.real.isolated(false);
+    cluster.healsPartitions();
     String step = action.name() + " by " + node.real.id;
     requireEqual(step, expected, outcome);
-    requireEqual("the store after " + step, contents(memory), contents(store));
+    requireEqual("the store after " + step, contents(cluster.store), contents(store));
     return outcome instanceof StepOutcome.Performed;
   }
 
   /** Retries the action until its result is not a conflict, an outage or an unknown outcome. */
-  private static StepOutcome untilAnswered(ProtocolProcess member, ProtocolAction action) {
+  private StepOutcome untilAnswered(TestProcess member, ProtocolAction action) {
+    StepOutcome outcome = null;
     for (int i = 0; i < TRIES; i++) {
-      StepOutcome outcome = member.hasToSettle() ? member.settles() : member.tries(action, null);
+      outcome = outcome instanceof StepOutcome.OutcomeUnknown unknown
+          ? action.settle(member.context, null, unknown, new Settlement(), cause -> {})
+          : member.tries(action);
+      member.state = outcome.process();
       boolean refused = outcome instanceof StepOutcome.Refused refusal
           && List.of(Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE, Refusal.LEASE_STILL_LIVE).contains(refusal.reason());
-      if (!refused && !member.hasToSettle()) {
+      if (outcome instanceof StepOutcome.OutcomeUnknown) {
+        unknowns++;
+      } else if (!refused) {
         return outcome;
       }
     }
@@ -127,8 +129,8 @@ final class ExactlyOnceRun {
           contents.put(entry.key(), entry.value());
         }
       }
-      new Registry(reads, keys).heartbeats().forEach(
-          (id, heartbeat) -> contents.put(keys.heartbeat(id), heartbeat.incarnation()));
+      new Registry(reads, cluster.keys).heartbeats().forEach(
+          (id, heartbeat) -> contents.put(cluster.keys.heartbeat(id), heartbeat.incarnation()));
       return contents;
     });
   }

@@ -2,13 +2,12 @@ package dev.rollcall.protocol.fdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.MembershipConfig;
 import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.NodeJoinComplete;
 import dev.rollcall.protocol.NodeLeave;
-import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SendHeartbeat;
-import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.SteppedCluster;
+import dev.rollcall.protocol.TestProcess;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.journal.JournalReader;
@@ -19,11 +18,11 @@ import dev.rollcall.store.fdb.FdbCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 class JournalOnAnyStoreTest {
   private final Keys keys = new Keys("test");
   private final Store store;
-  private final AtomicLong nanos = new AtomicLong();
 
   JournalOnAnyStoreTest(FdbCluster.Place place) {
     store = place.open();
@@ -43,16 +41,6 @@ class JournalOnAnyStoreTest {
     store.close();
   }
 
-  private ProtocolProcess member(String id, Duration retention) {
-    return new ProtocolProcess(
-        id, store, keys, MembershipConfig.DEFAULT, nanos::get, line -> {}, Journal.keeping(retention));
-  }
-
-  private static void does(ProtocolProcess member, ProtocolAction action) {
-    assertThat(member.tries(action, null)).as("%s by %s", action.name(), member.id)
-        .isInstanceOf(StepOutcome.Performed.class);
-  }
-
   private List<JournalEntry> read(int page) {
     List<JournalEntry> entries = new ArrayList<>();
     new JournalReader(store, keys, page).read(Versionstamp.NONE, Long.MAX_VALUE, entries::add);
@@ -61,13 +49,14 @@ class JournalOnAnyStoreTest {
 
   @Test
   void journal_events_are_read_in_commit_order_across_pages() {
-    ProtocolProcess n1 = member("n1", Duration.ofHours(1));
-    ProtocolProcess n2 = member("n2", Duration.ofHours(1));
-    does(n1, new NodeJoin());
-    does(n2, new NodeJoin());
-    does(n2, new NodeJoinComplete());
-    does(n1, new SendHeartbeat());
-    does(n1, new NodeLeave());
+    SteppedCluster cluster = new SteppedCluster(Journal.keeping(Duration.ofHours(1)));
+    TestProcess n1 = cluster.processOn(store, "n1");
+    TestProcess n2 = cluster.processOn(store, "n2");
+    n1.does(new NodeJoin());
+    n2.does(new NodeJoin());
+    n2.does(new NodeJoinComplete());
+    n1.does(new SendHeartbeat());
+    n1.does(new NodeLeave());
     List<JournalEntry> entries = read(2);
     assertThat(entries).extracting(entry -> entry.event().action() + " " + entry.event().node()).containsExactly(
         "NodeJoin n1", "NodeJoin n2", "NodeJoinComplete n2", "SendHeartbeat n1", "NodeLeave n1");
@@ -78,28 +67,23 @@ class JournalOnAnyStoreTest {
   @Test
   void concurrent_journal_appends_do_not_conflict_even_when_they_delete_expired_events() throws Exception {
     int nodes = 16;
-    List<ProtocolProcess> members = new ArrayList<>();
+    SteppedCluster cluster = new SteppedCluster(Journal.keeping(Duration.ofMillis(1)));
+    List<Callable<Object>> heartbeats = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
-      ProtocolProcess member = member("n" + i, Duration.ofMillis(1));
-      does(member, new NodeJoin());
+      TestProcess member = cluster.processOn(store, "n" + i);
+      member.does(new NodeJoin());
       if (i > 0) {
-        does(member, new NodeJoinComplete());
+        member.does(new NodeJoinComplete());
       }
-      members.add(member);
+      heartbeats.add(Executors.callable(() -> member.does(new SendHeartbeat())));
     }
     ExecutorService executor = Executors.newFixedThreadPool(nodes);
     try {
-      List<Future<?>> beating = new ArrayList<>();
-      for (ProtocolProcess member : members) {
-        beating.add(executor.submit(() -> {
-          for (int i = 0; i < 20; i++) {
-            nanos.addAndGet(5_000_000);
-            does(member, new SendHeartbeat());
-          }
-        }));
-      }
-      for (Future<?> each : beating) {
-        each.get(60, TimeUnit.SECONDS);
+      for (int round = 0; round < 20; round++) {
+        cluster.advance(Duration.ofMillis(5L * nodes));
+        for (Future<?> heartbeat : executor.invokeAll(heartbeats, 60, TimeUnit.SECONDS)) {
+          heartbeat.get();
+        }
       }
     } finally {
       executor.shutdownNow();

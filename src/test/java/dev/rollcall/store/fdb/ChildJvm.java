@@ -148,7 +148,9 @@ public final class ChildJvm implements AutoCloseable {
 
   /** Sends SIGKILL, waits for the process to exit, and returns its output. */
   public List<String> kill() throws InterruptedException {
-    process.destroyForcibly().waitFor();
+    // Use the ProcessHandle, as in terminate(), so that no output is lost.
+    process.toHandle().destroyForcibly();
+    process.waitFor();
     reader.join();
     return output();
   }

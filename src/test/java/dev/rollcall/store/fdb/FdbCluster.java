@@ -69,8 +69,8 @@ public final class FdbCluster implements ExecutionCondition {
     return List.of(Place.values());
   }
 
-  /** Marks a test class that requires a live FoundationDB cluster. */
-  @Target(ElementType.TYPE)
+  /** Marks a test class or method that requires a live FoundationDB cluster. */
+  @Target({ElementType.TYPE, ElementType.METHOD})
   @Retention(RetentionPolicy.RUNTIME)
   @ExtendWith({FdbCluster.class, PrefixCleanup.class})
   public @interface Needed {}

@@ -1,4 +1,4 @@
-package dev.rollcall.protocol.fdb;
+package dev.rollcall.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,22 +13,23 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.store.fdb.ChildJvm;
 import dev.rollcall.store.fdb.FdbCluster;
 import dev.rollcall.store.fdb.FdbStore;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Kills and restarts member processes at random times, including between a commit and its reply. */
+/** Kills and restarts member processes at random times, and between a commit and its reply. */
 @FdbCluster.Needed
 @Tag("realtime")
 class FdbKilledMembersTest {
+  private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final int KILLS = 20;
-  private static final int MAX_KILLS = 200;
   private static final int MIN_LIFE_MILLIS = 200;
   private static final int MAX_LIFE_MILLIS = 1_200;
   /** Only ends a wait for something that never happens. */
@@ -39,9 +40,7 @@ class FdbKilledMembersTest {
   private final RegistryHistory history = new RegistryHistory(keys);
   private final Map<String, ChildJvm> children = new LinkedHashMap<>();
   private final Map<String, Long> incarnations = new HashMap<>();
-  private int killed;
   private int joins;
-  private int betweenCommitAndOutcome;
 
   @Test
   void killing_members_leaves_consistent_data_and_never_two_primaries() throws Exception {
@@ -50,36 +49,35 @@ class FdbKilledMembersTest {
     Random random = new Random(seed);
     Bytes prefix = FdbCluster.freshPrefix();
     try (Store store = FdbStore.open(FdbCluster.at(prefix))) {
-      ProtocolLoop.NODES.forEach(node -> starts(node, prefix, random));
-      // A reply can overtake a kill, so continue until some kill has come first.
-      while (killed < KILLS || (betweenCommitAndOutcome == 0 && killed < MAX_KILLS)) {
+      NODES.forEach(node -> starts(node, prefix, random));
+      for (int kill = 0; kill < KILLS; kill++) {
         observeFor(MIN_LIFE_MILLIS + random.nextInt(MAX_LIFE_MILLIS - MIN_LIFE_MILLIS), store);
-        String node = ProtocolLoop.NODES.get(random.nextInt(ProtocolLoop.NODES.size()));
+        String any = NODES.get(random.nextInt(NODES.size()));
+        String node = kill % 4 == 0 ? primary(store).orElse(any) : any;
         // Every other kill waits for progress. The rest may also hit a process that is starting or taking over.
-        if (killed % 2 == 0) {
+        if (kill % 2 == 0) {
           awaitJoin(children.get(node), store);
-          waitForACommit(children.get(node));
+          haltsAfterACommit(node);
+        } else {
+          kills(node);
         }
-        kills(node);
         starts(node, prefix, random);
       }
       for (ChildJvm child : children.values()) {
         awaitJoin(child, store);
       }
       awaitRecovery(store);
-      for (String node : ProtocolLoop.NODES) {
+      for (String node : NODES) {
         kills(node);
       }
     } finally {
       children.values().forEach(ChildJvm::close);
     }
-    System.out.printf(
-        "killedMembers: %d kills, %d between commit and outcome, %d joins, %d terms, %d claims, %d samples%n",
-        killed, betweenCommitAndOutcome, joins, claims.primaries().size(), claims.count(),
-        history.observed());
+    System.out.printf("killedMembers: %d joins, %d terms, %d claims, %d samples%n",
+        joins, claims.primaries().size(), claims.count(), history.observed());
     claims.assertOneAtATime();
-    assertThat(betweenCommitAndOutcome).as("kills between a commit and its outcome; %s", repeat).isPositive();
-    assertThat(joins).as("joins; %s", repeat).isGreaterThan(ProtocolLoop.NODES.size());
+    assertThat(claims.primaries()).as("primaries; %s", repeat).hasSizeGreaterThan(1);
+    assertThat(joins).as("joins; %s", repeat).isGreaterThan(NODES.size());
   }
 
   private void starts(String node, Bytes prefix, Random random) {
@@ -88,37 +86,36 @@ class FdbKilledMembersTest {
 
   private void awaitJoin(ChildJvm child, Store store) throws InterruptedException {
     long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (child.isAlive() && child.output().stream().noneMatch(line -> line.startsWith("joined "))) {
+    while (child.isAlive() && child.output().stream().noneMatch(line -> line.startsWith(ReportingMember.JOINED))) {
       assertThat(System.nanoTime() - end).as("a process joins within %s", TIMEOUT).isNegative();
       observeFor(20, store);
     }
   }
 
-  /** Waits until the child JVM has a commit in flight. */
-  private static void waitForACommit(ChildJvm child) {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (child.isAlive() && !child.lastLine().equals(MemberRun.ATTEMPT) && System.nanoTime() - end < 0) {
-      Thread.onSpinWait();
-    }
+  private void haltsAfterACommit(String node) throws IOException, InterruptedException {
+    ChildJvm child = children.get(node);
+    child.closeInput();
+    List<String> output = child.finish();
+    assertThat(output).as("output of %s", node).contains(MemberRun.HALTED);
+    check(node, output);
   }
 
   private void kills(String node) throws InterruptedException {
     ChildJvm child = children.get(node);
     assertThat(child.isAlive()).as("%s lives, but ended with '%s'", node, child.lastLine()).isTrue();
-    List<String> output = new ArrayList<>(child.kill());
-    killed++;
+    check(node, child.kill());
+  }
+
+  private void check(String node, List<String> output) {
     claims.addAll(output);
     for (String line : output) {
-      if (line.startsWith("joined ")) {
+      if (line.startsWith(ReportingMember.JOINED)) {
         long incarnation = Long.parseLong(line.split(" ")[2]);
         assertThat(incarnation).as("incarnation of %s", node).isGreaterThan(incarnations.getOrDefault(node, 0L));
         incarnations.put(node, incarnation);
         joins++;
       }
     }
-    output.removeIf(line -> !line.equals(MemberRun.ATTEMPT) && !line.equals(MemberRun.OUTCOME));
-    boolean open = !output.isEmpty() && output.get(output.size() - 1).equals(MemberRun.ATTEMPT);
-    betweenCommitAndOutcome += open ? 1 : 0;
   }
 
   private void observeFor(long millis, Store store) throws InterruptedException {
@@ -139,6 +136,10 @@ class FdbKilledMembersTest {
       assertThat(System.nanoTime() - end).as("all are members again within %s", TIMEOUT).isNegative();
       observeFor(20, store);
     }
+  }
+
+  private Optional<String> primary(Store store) {
+    return TestMembers.read(store, "test", Registry::primary).holder().map(holder -> holder.node().toString());
   }
 
   private boolean hasRecovered(Store store) {

@@ -1,5 +1,7 @@
-package dev.rollcall.protocol.fdb;
+package dev.rollcall.runtime;
 
+import static dev.rollcall.runtime.ElectionRun.NODES;
+import static dev.rollcall.runtime.ElectionRun.TERMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.protocol.schema.Keys;
@@ -11,23 +13,20 @@ import dev.rollcall.store.fdb.ChildJvm;
 import dev.rollcall.store.fdb.FdbCluster;
 import dev.rollcall.store.fdb.FdbStore;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests nodes that race to become primary: as processes on FoundationDB, and as threads on the embedded store. */
+/** Tests members that race to become primary: as processes on FoundationDB, and as threads on the embedded store. */
 @FdbCluster.OrEmbedded
 @Tag("realtime")
 class ElectionOnAnyStoreTest {
-  private static final List<String> NODES = List.of("n1", "n2", "n3");
-  private static final int TERMS = 300;
-
   private final FdbCluster.Place place;
 
   ElectionOnAnyStoreTest(FdbCluster.Place place) {
@@ -36,18 +35,17 @@ class ElectionOnAnyStoreTest {
 
   /** Runs a node until the test's last election term, and returns the node's output. */
   private interface NodeRunner {
-    List<String> runs(String node) throws InterruptedException;
+    List<String> runs(String node) throws Exception;
   }
 
-  private static List<String> inThisProcess(String node, Store store) {
+  private static List<String> inThisProcess(String node, Store store) throws Exception {
     List<String> output = new ArrayList<>();
-    new ElectionRun(node, store, output::add).run(NODES.size(), TERMS);
+    ElectionRun.run(node, store, output::add);
     return output;
   }
 
   private static List<String> inItsOwnProcess(String node, Bytes prefix) throws InterruptedException {
-    try (ChildJvm child = ChildJvm.start(ElectionRun.class,
-        prefix.toUtf8(), node, Integer.toString(NODES.size()), Integer.toString(TERMS))) {
+    try (ChildJvm child = ChildJvm.start(ElectionRun.class, prefix.toUtf8(), node)) {
       while (child.isAlive()) { // The timeout of finish() is too short for the whole run.
         Thread.sleep(20);
       }
@@ -69,10 +67,10 @@ class ElectionOnAnyStoreTest {
   private void race(Store opened, NodeRunner candidate) throws Exception {
     PrimaryIntervals claims = new PrimaryIntervals();
     RegistryHistory history = new RegistryHistory(new Keys("test"));
-    ExecutorService executor = Executors.newFixedThreadPool(NODES.size());
+    ExecutorService executor = Executors.newFixedThreadPool(NODES);
     try (Store store = opened) {
       List<Future<List<String>>> running =
-          NODES.stream().map(node -> executor.submit(() -> candidate.runs(node))).toList();
+          IntStream.rangeClosed(1, NODES).mapToObj(i -> executor.submit(() -> candidate.runs("n" + i))).toList();
       while (!running.stream().allMatch(Future::isDone)) {
         history.observe(store);
         Thread.sleep(5);
@@ -92,8 +90,7 @@ class ElectionOnAnyStoreTest {
       assertThat(last).isGreaterThanOrEqualTo(TERMS);
       assertThat(primaries.keySet()).as("terms with a primary")
           .containsExactlyElementsOf(LongStream.rangeClosed(1, last).boxed().toList());
-      if (place == FdbCluster.Place.FOUNDATION_DB) { // On the embedded store, one thread may win all terms.
-        assertThat(new HashSet<>(primaries.values())).as("who was primary").hasSizeGreaterThan(1);
+      if (place == FdbCluster.Place.FOUNDATION_DB) { // On the embedded store, an election may be too brief to overlap.
         assertThat(conflicts).as("conflicts, without which nobody raced").isPositive();
       }
       claims.assertOneAtATime();

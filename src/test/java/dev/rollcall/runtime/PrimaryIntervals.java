@@ -1,9 +1,8 @@
-package dev.rollcall.protocol.fdb;
+package dev.rollcall.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.NodeId;
-import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.PrimaryFence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,17 +25,16 @@ final class PrimaryIntervals {
 
   private final List<Claim> claims = new ArrayList<>();
 
-  static String made(NodeId node, ProcessState state, long now) {
-    long until = state.lease().since().nanos() + state.lease().duration().toNanos();
-    return String.join(" ", MADE, claimant(node, state), Long.toString(now), Long.toString(until));
+  static String made(PrimaryFence fence, long from, long until) {
+    return String.join(" ", MADE, claimant(fence), Long.toString(from), Long.toString(until));
   }
 
-  static String ended(NodeId node, ProcessState state, long now) {
-    return String.join(" ", ENDED, claimant(node, state), Long.toString(now));
+  static String ended(PrimaryFence fence, long now) {
+    return String.join(" ", ENDED, claimant(fence), Long.toString(now));
   }
 
-  private static String claimant(NodeId node, ProcessState state) {
-    return node + " " + state.incarnation() + " " + state.primaryTerm();
+  private static String claimant(PrimaryFence fence) {
+    return fence.node() + " " + fence.incarnation() + " " + fence.term();
   }
 
   /** Parses one process's output in order, ignoring unrelated lines. */

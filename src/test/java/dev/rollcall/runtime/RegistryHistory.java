@@ -1,4 +1,4 @@
-package dev.rollcall.protocol.fdb;
+package dev.rollcall.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
