@@ -49,6 +49,7 @@ public final class CommittedLease implements LeaseSource {
   private Observed unresolved;
   private long incarnation;
   private boolean isValid;
+  private boolean isRevived;
   private boolean isKilled;
 
   public CommittedLease(Keys keys, NodeId node, Duration duration, LongSupplier clock, InstantSource wallClock) {
@@ -97,6 +98,16 @@ public final class CommittedLease implements LeaseSource {
         && TimeUnit.MILLISECONDS.toNanos(wallClock.millis() - since.wallMillis()) < durationNanos;
   }
 
+  /** Returns whether the lease is valid, and no sample has found it expired since the latest heartbeat. */
+  public boolean isUnbroken() {
+    return isValid && !isRevived && isValid();
+  }
+
+  /** Returns the latest incarnation that this process has committed, or 0. */
+  public long incarnation() {
+    return incarnation;
+  }
+
   /** Returns the stored state of the incarnation that this process has committed; Left if that has no record. */
   public NodeState stateIn(Registry registry) {
     NodeRecord record = registry.record(node);
@@ -118,9 +129,11 @@ public final class CommittedLease implements LeaseSource {
     }
   }
 
-  private void followClocks() {
+  /** Notes an expiry or a revival for the next {@link #sample}. */
+  public void followClocks() {
     if (isValid != isValid()) {
       isValid = !isValid;
+      isRevived = isValid;
       changes.add(isValid ? Fact.LEASE_REVIVED : Fact.LEASE_EXPIRED);
     }
   }
@@ -141,6 +154,7 @@ public final class CommittedLease implements LeaseSource {
     } else if (!isKilled) {
       incarnation = Heartbeat.decode(heartbeatKey, committed.heartbeat).incarnation();
       since = committed.began;
+      isRevived = false;
       if (!isValid && isValid()) {
         isValid = true;
         changes.add(Fact.LEASE_VALID);

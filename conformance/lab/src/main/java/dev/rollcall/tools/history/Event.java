@@ -1,7 +1,9 @@
 package dev.rollcall.tools.history;
 
 import dev.rollcall.ActorWorker.CloseReason;
+import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import java.util.Locale;
 
@@ -80,6 +82,56 @@ public sealed interface Event {
     public String toString() {
       return source + " #" + number + " is " + words(outcome) + (epoch == 0 ? "" : ": " + host + " in epoch " + epoch)
           + (detail.isEmpty() ? "" : ": " + detail);
+    }
+  }
+
+  /**
+   * A sample of what the store says about a node, taken by one of its processes.
+   *
+   * @param incarnation that of the node's record, or 0 if there is none
+   * @param term the term in which the node is primary, or 0 if it is not
+   * @param ownIncarnation the latest incarnation of the process, or 0; on real threads also 0 once that has ended
+   * @param hasLease whether the process has a valid lease, and so cannot have stepped down without a commit
+   */
+  record NodeSample(
+      long viewNumber, NodeState state, long incarnation, long term, long ownIncarnation, boolean hasLease) {
+    /** Returns whether the node's record belongs to the process. */
+    boolean isOwn() {
+      return incarnation > 0 && incarnation == ownIncarnation;
+    }
+
+    @Override
+    public String toString() {
+      return state.specName() + (incarnation == 0 ? "" : " as incarnation " + incarnation)
+          + (term == 0 ? "" : " and primary in term " + term) + ", with view " + viewNumber;
+    }
+  }
+
+  /** The future of {@code join} has succeeded. The samples were taken before the call and after the completion. */
+  record JoinSucceeded(Source source, MembershipView view, NodeSample before, NodeSample after) implements Event {
+    @Override
+    public String toString() {
+      return source + "'s join() returns view " + view.number() + " of " + view.members() + describe(before, after);
+    }
+  }
+
+  /**
+   * The future of {@code leave} has succeeded.
+   *
+   * @param mayRejoin whether {@code join} was called after this {@code leave}
+   */
+  record LeaveSucceeded(Source source, boolean mayRejoin, NodeSample before, NodeSample after) implements Event {
+    @Override
+    public String toString() {
+      return source + "'s leave() succeeds" + describe(before, after);
+    }
+  }
+
+  /** The future of the primary's {@code resign} has succeeded. */
+  record ResignSucceeded(Source source, NodeSample before, NodeSample after) implements Event {
+    @Override
+    public String toString() {
+      return source + "'s resign() succeeds" + describe(before, after);
     }
   }
 
@@ -234,6 +286,10 @@ public sealed interface Event {
   static String describe(PlacementRecord stored) {
     return stored.host().map(host -> (host.isReleased() ? "due to move from " : "at ") + host.node())
         .orElse("vacant") + " in epoch " + stored.epoch();
+  }
+
+  private static String describe(NodeSample before, NodeSample after) {
+    return "; stored at the call: " + before + "; stored now: " + after;
   }
 
   private static String words(Enum<?> constant) {

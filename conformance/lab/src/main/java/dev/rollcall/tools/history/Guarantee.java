@@ -78,7 +78,10 @@ public enum Guarantee {
   CLOSED_WORKERS_ARE_FENCED(Kind.PROMISE),
   /** No worker begins to open after {@code leave()}. A listener still gets both callbacks of a confirmed activation. */
   NOTHING_OPENS_AFTER_LEAVE(Kind.PROMISE),
-  /** A successful request was applied, a refused one was not, and an unknown outcome is reported as such. */
+  /**
+   * A successful request was applied, a refused one was not, and an unknown outcome is reported as such. A member
+   * resolves the unknown outcomes of {@code join}, {@code leave} and the primary's {@code resign} itself.
+   */
   FUTURES_TELL_THE_TRUTH(Kind.PROMISE),
   /** Every future completes if the store is available and callbacks return. A campaign waits for its turn. */
   FUTURES_COMPLETE(Kind.PROMISE),

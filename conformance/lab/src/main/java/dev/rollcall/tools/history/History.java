@@ -109,6 +109,11 @@ public final class History {
     return store.read(query);
   }
 
+  /** Returns empty if a value is damaged. */
+  <T> Optional<T> membership(Function<Registry, T> query) {
+    return store.membership(query);
+  }
+
   /** Returns the stored placement, and includes the name in all later samples. */
   public PlacementRecord placement(Name name) {
     synchronized (this) {

@@ -1,9 +1,11 @@
 package dev.rollcall.tools.history;
 
+import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.history.Event.Answered;
 import dev.rollcall.tools.history.Event.Called;
 import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.Event.NodeSample;
 import dev.rollcall.tools.history.Event.Outcome;
 import dev.rollcall.tools.history.Event.Source;
 import dev.rollcall.tools.history.Event.Stage;
@@ -109,6 +111,13 @@ final class RequestChecker {
         findings.require(!wasActiveThroughout(request), Guarantee.FUTURES_TELL_THE_TRUTH,
             () -> request + ", although the member stays");
       }
+    } else if (event instanceof Event.JoinSucceeded join) {
+      findings.require(hasJoined(join), Guarantee.FUTURES_TELL_THE_TRUTH, () -> "the node has not joined, but " + join);
+    } else if (event instanceof Event.LeaveSucceeded leave) {
+      findings.require(hasLeft(leave), Guarantee.FUTURES_TELL_THE_TRUTH, () -> "the node has not left, but " + leave);
+    } else if (event instanceof Event.ResignSucceeded resign) {
+      findings.require(hasResigned(resign), Guarantee.FUTURES_TELL_THE_TRUTH,
+          () -> "the term has not ended, but " + resign);
     } else if (event instanceof Event.WorkerFailed failure) {
       failedAt.put(failure.name(), position);
     } else if (event instanceof Event.Callback late && history.isGivenUp(late.source(), late.name(), late.epoch())) {
@@ -120,6 +129,31 @@ final class RequestChecker {
       LateCallback late = new LateCallback(callback.epoch(), history.stored(callback.name()));
       requestsAffectedBy(callback).forEach(request -> request.lateCallbacks.add(late));
     }
+  }
+
+  /** The store may have a later view by now, even one without the node. A leave in progress must complete first. */
+  private static boolean hasJoined(Event.JoinSucceeded join) {
+    NodeSample before = join.before();
+    NodeSample now = join.after();
+    long number = join.view().number();
+    boolean mayBeOwn = now.isOwn() || (!join.source().isExact() && now.ownIncarnation() == 0);
+    boolean wasStored = number < now.viewNumber() || (number == now.viewNumber() && now.state().isMember() && mayBeOwn);
+    boolean wasLeaving = before.isOwn() && before.state() == NodeState.LEAVING;
+    return join.view().contains(join.source().node()) && wasStored && (!wasLeaving || number > before.viewNumber());
+  }
+
+  /** A live record may belong to another process of the node, or to a later join. */
+  private static boolean hasLeft(Event.LeaveSucceeded leave) {
+    NodeSample now = leave.after();
+    boolean isSameIncarnation = now.incarnation() == leave.before().ownIncarnation();
+    return !now.state().isAlive() || (!isSameIncarnation && (!now.isOwn() || leave.mayRejoin()));
+  }
+
+  /** A primary without a lease may step down without the store. Its next heartbeat then ends the stored term. */
+  private static boolean hasResigned(Event.ResignSucceeded resign) {
+    NodeSample before = resign.before();
+    NodeSample now = resign.after();
+    return !before.isOwn() || before.term() == 0 || now.term() != before.term() || !now.hasLease();
   }
 
   private boolean isLate(Event.Callback callback) {

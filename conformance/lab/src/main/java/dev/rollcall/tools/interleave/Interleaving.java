@@ -23,6 +23,7 @@ import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.history.Host;
 import dev.rollcall.tools.history.LockHistory;
+import dev.rollcall.tools.history.MembershipRequests;
 import dev.rollcall.tools.history.Name;
 import dev.rollcall.tools.interleave.Chooser.Point;
 import dev.rollcall.tools.interleave.Chooser.Point.Kind;
@@ -204,6 +205,7 @@ final class Interleaving {
     private final Scheduler.Loop loop;
     /** The application requests that arrived while the member's thread was busy. */
     private final Queue<Runnable> requests = new ArrayDeque<>();
+    private final MembershipRequests membership;
     private boolean isClosed;
 
     Member(NodeId node, boolean isSerial) {
@@ -213,6 +215,7 @@ final class Interleaving {
       Scheduler.Loop timer = scheduler.loop(node, TIMER, this::runTimers);
       CommittedLease lease = new CommittedLease(KEYS, node, CONFIG.leaseDuration(), scheduler::nanos,
           () -> Instant.EPOCH.plusNanos(scheduler.nanos()));
+      this.membership = new MembershipRequests(history, node, true, lease::incarnation, lease::isUnbroken);
       NodeContext context = new NodeContext(node, "", KEYS, lease.observe(new InterleavedStore(store, scheduler, node)),
           scheduler::nanos, lease.wallClock(), peer -> true, CONFIG,
           () -> new UUID(jitter.nextLong(), jitter.nextLong()), Journal.OFF);
@@ -286,12 +289,12 @@ final class Interleaving {
     }
 
     void join() {
-      application.join(driver::join);
+      application.join(() -> membership.join(driver::join));
       loop.wake();
     }
 
     void leave() {
-      application.leave(driver::leave);
+      application.leave(() -> membership.leave(driver::leave));
     }
 
     void close() {

@@ -71,6 +71,7 @@ final class CountingMember {
   private final History history;
   private final History unfencedHistory;
   private final Application application;
+  private final MembershipRequests requests;
   private final ClusterMember member;
   private final Map<String, Fence> workers = new ConcurrentHashMap<>();
   private final Map<String, ClusterLock.Held> locks = new ConcurrentHashMap<>();
@@ -106,6 +107,7 @@ final class CountingMember {
     this.member = ClusterMember.builder(KEYS.cluster(), node, store).config(config).warmUp(false)
         .journal(Duration.ofDays(1)).listener(application.listener(MembershipListener.SILENT))
         .requiredActors(ACTORS.stream().map(ActorId::of).toList()).actorFactory(this::openWorker).start();
+    this.requests = RealMembers.requests(history, member);
     application.attach(host(name -> name.equals(LEADER) ? member.election(name) : claiming(name)));
     new Application(unfencedHistory, node, false, false, (self, name, isStart) -> {})
         .attach(host(leader -> claiming(UNFENCED)));
@@ -153,7 +155,7 @@ final class CountingMember {
   }
 
   private void start(Random random) {
-    application.join(member::join);
+    application.join(() -> requests.join(member::join));
     application.call(Event.Method.SERVE, Name.election(LEADER), application.node());
     // A history samples the names that it has read.
     LOCKS.forEach(lock -> history.read(Name.election(lock)));
@@ -244,7 +246,7 @@ final class CountingMember {
     };
     Await.until(() -> "the member is at rest, but " + atRest.get(), () -> atRest.get().isEmpty());
     Await.until("the member neither holds nor waits for a lock", () -> LOCKS.stream().noneMatch(this::isLeftBehind));
-    Await.result(application.leave(member::leave));
+    Await.result(application.leave(() -> requests.leave(member::leave)));
     history.abortWrites();
   }
 

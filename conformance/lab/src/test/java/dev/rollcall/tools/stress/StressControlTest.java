@@ -72,7 +72,7 @@ class StressControlTest {
 
   @Test
   void a_join_must_not_have_an_unknown_outcome() {
-    start(1, LEASE).trackMembership("join", CompletableFuture.failedFuture(new OutcomeUnknownException("not yet")));
+    start(1, LEASE).join(() -> CompletableFuture.failedFuture(new OutcomeUnknownException("not yet")));
 
     assertThat(violations()).containsOnlyKeys(Guarantee.FUTURES_TELL_THE_TRUTH);
   }
@@ -80,7 +80,7 @@ class StressControlTest {
   @Test
   void a_request_that_is_pending_after_close_is_detected() {
     StressMember process = start(1, LEASE);
-    process.trackMembership("join", new CompletableFuture<>());
+    process.join(CompletableFuture::new);
 
     process.close();
 

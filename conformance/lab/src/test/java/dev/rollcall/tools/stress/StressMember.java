@@ -3,6 +3,7 @@ package dev.rollcall.tools.stress;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.runtime.HookedLink;
@@ -10,13 +11,16 @@ import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.Host;
+import dev.rollcall.tools.history.MembershipRequests;
 import dev.rollcall.tools.history.Name;
+import dev.rollcall.tools.history.RealMembers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /** One process under stress: a member with its application, store link, clocks and pending requests. Thread-safe. */
 final class StressMember {
@@ -34,6 +38,7 @@ final class StressMember {
   private final HookedLink link;
   private final HostileCode code;
   private final Application application;
+  private final MembershipRequests requests;
   private final ClusterMember member;
   private final Set<Pending> pending = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -60,6 +65,7 @@ final class StressMember {
     HostileCallbacks callbacks = new HostileCallbacks(cluster, this, style);
     this.application = new Application(cluster.history(), node, false, style == ActorStyle.LISTENER, callbacks);
     this.member = builder(style).listener(application.listener(callbacks.listener())).start();
+    this.requests = RealMembers.requests(cluster.history(), member);
     log("starts with " + style + " and a lease of " + member.config().leaseDuration());
   }
 
@@ -117,15 +123,21 @@ final class StressMember {
   }
 
   CompletableFuture<?> join() {
-    return trackMembership("join", application.join(member::join));
+    return join(member::join);
+  }
+
+  CompletableFuture<?> join(Supplier<CompletableFuture<MembershipView>> call) {
+    CompletableFuture<?> joined = application.join(() -> requests.join(call));
+    track("join", joined);
+    return joined;
   }
 
   void leave() {
-    trackMembership("leave", application.leave(member::leave));
+    track("leave", application.leave(() -> requests.leave(member::leave)));
   }
 
   void resign() {
-    trackMembership("resign", member.resign());
+    track("resign", requests.resign(member::resign));
   }
 
   void runJob(Name election) {
@@ -142,16 +154,6 @@ final class StressMember {
     request.future().thenRun(() -> chaos.count(method));
     track(method + " of " + name, request.future());
     return request;
-  }
-
-  /** Tracks a join, leave or resignation, whose outcome the history does not record. */
-  CompletableFuture<?> trackMembership(String call, CompletableFuture<?> future) {
-    track(call, future);
-    // This also allows CancellationException, which extends IllegalStateException.
-    future.whenComplete((value, failure) -> cluster.history().require(
-        failure == null || failure instanceof IllegalStateException, Guarantee.FUTURES_TELL_THE_TRUTH,
-        () -> this + ": " + call + " fails with " + failure));
-    return future;
   }
 
   private void track(String call, CompletableFuture<?> future) {

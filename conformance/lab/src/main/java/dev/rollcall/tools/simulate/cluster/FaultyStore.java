@@ -27,7 +27,9 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -55,6 +57,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   private long transactions;
   private long waitedNanos;
   private boolean committingLate;
+  private boolean hasThrown;
   private boolean ended;
 
   /** The store's contents just before and just after a commit. */
@@ -66,6 +69,8 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   }
 
   private record Throwing(ThrowPoint point, double rate, Throwable thrown) {}
+
+  private record SingleFault(InjectedFault fault, Bytes key, BooleanSupplier when) {}
 
   FaultyStore(Fleet fleet, FleetMember member, SplittableRandom random) {
     this.fleet = fleet;
@@ -149,6 +154,11 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     return Duration.ofNanos(waitedNanos);
   }
 
+  /** Returns whether a call has ever thrown outside the store's contract. */
+  boolean hasThrown() {
+    return hasThrown;
+  }
+
   public FaultyWatches watches() {
     return watches;
   }
@@ -199,18 +209,21 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     resume();
   }
 
-  private CommitOutcome commit(Transaction transaction, boolean writes, long deadline) {
+  private CommitOutcome commit(Transaction transaction, boolean writes, boolean writesFaultyKey, long deadline) {
     call(deadline);
     mayThrow(ThrowPoint.BEFORE_COMMIT);
-    if (writes && shouldInject(CONFLICT_COMMITS)) {
+    SingleFault single = faults.single;
+    boolean isSelected = writesFaultyKey && single != null && single.when.getAsBoolean();
+    Predicate<InjectedFault> injects = fault -> (isSelected && takeSingle(fault)) || shouldInject(fault);
+    if (writes && injects.test(CONFLICT_COMMITS)) {
       transaction.close();
       return CommitOutcome.Conflict.INSTANCE;
     }
-    if (writes && shouldInject(UNKNOWN_NOT_COMMITTED)) {
+    if (writes && injects.test(UNKNOWN_NOT_COMMITTED)) {
       transaction.close();
       return CommitOutcome.Unknown.INSTANCE;
     }
-    if (writes && shouldInject(UNKNOWN_COMMITTED_LATER)) {
+    if (writes && injects.test(UNKNOWN_COMMITTED_LATER)) {
       late.add(transaction);
       after(random.nextLong(MAX_COMMIT_DELAY_NANOS), () -> commitLate(transaction));
       return CommitOutcome.Unknown.INSTANCE;
@@ -223,7 +236,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     if (!writes || !(outcome instanceof CommitOutcome.Committed)) {
       return outcome;
     }
-    if (shouldInject(UNKNOWN_COMMITTED) || !isAnswered(deadline)) {
+    if (injects.test(UNKNOWN_COMMITTED) || !isAnswered(deadline)) {
       return CommitOutcome.Unknown.INSTANCE;
     }
     fleet.onCommit(member, change);
@@ -251,11 +264,21 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   private void mayThrow(ThrowPoint point) {
     Throwing throwing = faults.throwing;
     if (throwing != null && throwing.point == point && random.nextDouble() < throwing.rate) {
+      hasThrown = true;
       if (throwing.thrown instanceof Error error) {
         throw error;
       }
       throw (RuntimeException) throwing.thrown;
     }
+  }
+
+  private boolean takeSingle(InjectedFault fault) {
+    boolean isDue = faults.single != null && faults.single.fault == fault;
+    if (isDue) {
+      faults.single = null;
+      fleet.countFault(fault);
+    }
+    return isDue;
   }
 
   /** Decides at random whether to inject the fault into the next commit or watch. Counts each injection. */
@@ -271,6 +294,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   /** Injects faults into one transaction. Only reads and the commit make a round trip to the store. */
   private final class FaultyTransaction extends ForwardingTransaction {
     private final long deadline;
+    private boolean writesFaultyKey;
 
     FaultyTransaction(Transaction transaction, long deadline) {
       super(transaction);
@@ -313,13 +337,29 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     }
 
     @Override
+    public void set(Bytes key, Bytes value) {
+      super.set(key, value);
+      wrote(key);
+    }
+
+    @Override
+    public void clear(Bytes key) {
+      super.clear(key);
+      wrote(key);
+    }
+
+    private void wrote(Bytes key) {
+      writesFaultyKey |= faults.single != null && faults.single.key.equals(key);
+    }
+
+    @Override
     public CompletableFuture<Void> watch(Bytes key) {
       return watches.add(delegate.watch(key), faults.any());
     }
 
     @Override
     public CommitOutcome tryCommit() {
-      return FaultyStore.this.commit(delegate, hasWrites(), deadline);
+      return FaultyStore.this.commit(delegate, hasWrites(), writesFaultyKey, deadline);
     }
 
     @Override
@@ -343,11 +383,13 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     private Throwing throwing;
     /** Where range reads time out, or null. */
     private KeyRange timingOut;
+    /** The fault that waits for one particular commit, or null. */
+    private SingleFault single;
 
     /** Returns whether any fault is active, in which case each store call must be intercepted. */
     public boolean any() {
       return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || timingOut != null
-          || throwing != null;
+          || throwing != null || single != null;
     }
 
     /** Delays each store call by a random time up to {@code latency}. Zero disables the delay. */
@@ -374,6 +416,11 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       rates.put(fault, rate);
     }
 
+    /** Injects the fault once: into the first commit that writes the key while the condition holds. */
+    public void setOnce(InjectedFault fault, Bytes key, BooleanSupplier when) {
+      single = new SingleFault(fault, key, when);
+    }
+
     /** Makes the given fraction of calls throw an error or an unchecked exception. */
     public void throwAt(ThrowPoint point, double rate, Throwable thrown) {
       throwing = new Throwing(point, rate, thrown);
@@ -386,6 +433,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       callsUntilPause = 0;
       timingOut = null;
       throwing = null;
+      single = null;
     }
   }
 }

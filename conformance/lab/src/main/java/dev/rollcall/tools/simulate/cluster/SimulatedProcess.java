@@ -21,6 +21,7 @@ import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.CommittedLease;
 import dev.rollcall.tools.history.Host;
+import dev.rollcall.tools.history.MembershipRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class SimulatedProcess {
   private final FleetMember member;
   private final FaultyStore store;
   private final CommittedLease lease;
+  private final MembershipRequests requests;
   private final SimulatedThreads threads;
   private final VirtualLoop loop;
   private final VirtualLoop timer;
@@ -86,6 +88,9 @@ public final class SimulatedProcess {
     this.store = new FaultyStore(fleet, member, random);
     this.lease =
         new CommittedLease(fleet.keys(), member.node(), config.leaseDuration(), member.clock()::nanos, member.clock());
+    // After an unexpected exception, a primary gives up its role without the store, as it does after an expiry.
+    this.requests = new MembershipRequests(fleet.history(), member.node(), true, lease::incarnation,
+        () -> lease.isUnbroken() && !store.hasThrown());
     this.threads = new SimulatedThreads(this, fleet.time(), member.clock());
     this.loop = newLoop(() -> fleet.applications().ifPresent(all -> all.closed(this)));
     this.timer = newLoop(() -> {});
@@ -250,12 +255,16 @@ public final class SimulatedProcess {
     return ended;
   }
 
-  CompletableFuture<MembershipView> join() {
-    return application == null ? api().join() : application.join(api()::join);
+  public CompletableFuture<MembershipView> join() {
+    return requests.join(() -> application == null ? api().join() : application.join(api()::join));
   }
 
-  CompletableFuture<Void> leave() {
-    return application == null ? api().leave() : application.leave(api()::leave);
+  public CompletableFuture<Void> leave() {
+    return requests.leave(() -> application == null ? api().leave() : application.leave(api()::leave));
+  }
+
+  public CompletableFuture<Void> resign() {
+    return requests.resign(api()::resign);
   }
 
   public void request(ActionRequest request) {
@@ -282,6 +291,8 @@ public final class SimulatedProcess {
   void sampleClocks() {
     if (application != null) {
       application.sampleClocks();
+    } else {
+      lease.followClocks();
     }
   }
 

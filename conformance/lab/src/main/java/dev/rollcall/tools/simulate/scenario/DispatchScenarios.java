@@ -56,7 +56,9 @@ final class DispatchScenarios extends ClusterScript {
       }
     };
 
-    either(() -> stage(n1, "located", locate(n1), wait), () -> stage(n1, "has joined", n1.api().join(), wait), () -> {
+    either(() -> stage(n1, "located", locate(n1), wait), () -> {
+      stage(n1, "has joined", n1.process().join(), wait);
+    }, () -> {
       n1.on("start y", wait);
       n1.request("y");
     });

@@ -15,7 +15,6 @@ import static dev.rollcall.tools.simulate.schedule.ScheduledAction.FAIL_WATCHES;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.LOSE_WATCHES;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.NODE_PAUSE;
 
-import dev.rollcall.ClusterMember;
 import dev.rollcall.ClusterObserver;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.MemberHealth;
@@ -102,7 +101,7 @@ final class EventScenarios extends Script {
     n2.openObserver();
     await(n2.saw("primaryElected n1").and(n2.saw("observer: primaryElected n1")));
 
-    either(() -> n1.call("resign()", ClusterMember::resign), n1::leave, n1::close, n1::pause);
+    either(n1::resign, n1::leave, n1::close, n1::pause);
     await(n2.saw("primaryLost n1", "primaryElected n2"), RECOVERY);
     await(n2.saw("observer: primaryLost n1", "observer: primaryElected n2"), LEASE);
     n1.heal();
@@ -119,7 +118,7 @@ final class EventScenarios extends Script {
     n1.heal();
     // If its heartbeats conflict, the member reads the new primary before it has stepped down.
     either(() -> {}, () -> n1.inject(CONFLICT_COMMITS));
-    either(() -> {}, () -> n1.call("resign()", ClusterMember::resign));
+    either(() -> {}, n1::resign);
     pass(MOMENT);
     n1.heal();
     await(n1.saw("primaryLost n1", "primaryElected n2").and(n1.saw("leaseRegained")), LEASE);

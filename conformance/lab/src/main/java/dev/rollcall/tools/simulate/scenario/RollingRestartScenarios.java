@@ -3,7 +3,6 @@ package dev.rollcall.tools.simulate.scenario;
 import static dev.rollcall.tools.history.Guarantee.NO_SPLIT_BRAIN;
 import static dev.rollcall.tools.history.Guarantee.SETTINGS_TAKE_EFFECT;
 
-import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
@@ -74,7 +73,7 @@ final class RollingRestartScenarios extends ClusterScript {
     MembershipConfig own = member.machine().config();
     MembershipConfig watching = watcher.machine().config();
     await(primaryAmong(List.of(member, watcher)), PROBING);
-    watcher.call("resign()", ClusterMember::resign);
+    watcher.resign();
     await(member.isPrimary(), PROBING);
     // The watcher must be a candidate again when the member's lease expires.
     pass(Collections.max(List.of(Duration.ZERO, watching.leaseDuration().minus(own.leaseDuration()))));

@@ -224,11 +224,16 @@ final class ScriptedMember extends ScriptedProcess {
   }
 
   Call<MembershipView> join() {
-    return call("join()", api -> application.join(api::join));
+    return call("join()", api -> application.join(process()::join));
   }
 
   Call<Void> leave() {
-    return call("leave()", api -> application.leave(api::leave));
+    return call("leave()", api -> application.leave(process()::leave));
+  }
+
+  /** Resigns as primary. */
+  Call<Void> resign() {
+    return call("resign()", api -> process().resign());
   }
 
   /** Calls {@code close()} on a new thread. The process keeps running. */
@@ -291,7 +296,7 @@ final class ScriptedMember extends ScriptedProcess {
     take(LISTENER, "blocker");
     announce("join() " + Events.MAX_PENDING + " times");
     for (int i = 0; i < Events.MAX_PENDING; i++) {
-      api().join();
+      process().join();
     }
   }
 

@@ -9,7 +9,6 @@ import static dev.rollcall.tools.simulate.schedule.ScheduledAction.DRIFT_CLOCK;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.LOSE_WATCHES;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.STEP_CLOCK;
 
-import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
@@ -176,7 +175,7 @@ final class SettingScenarios extends ClusterScript {
     pass(SOON);
     first.crash();
 
-    n1.call("resign()", ClusterMember::resign);
+    n1.resign();
 
     // The others first suspend their polls for a quarter of a slot, and add up to half a slot of jitter.
     awaitAt(second.isPrimary(), now().plus(slot), slot.multipliedBy(3).dividedBy(4).plus(MOMENT));
@@ -188,7 +187,7 @@ final class SettingScenarios extends ClusterScript {
     Fence former = n1.api().fence().orElseThrow();
     Duration requested = now();
 
-    await(n1.call("resign()", ClusterMember::resign).succeeds());
+    await(n1.resign().succeeds());
 
     awaitAt(n1.isPrimary(), requested.plus(LEASE), SOON);
     expect(passes(n1.api().fence().orElseThrow()).and(not(passes(former))));

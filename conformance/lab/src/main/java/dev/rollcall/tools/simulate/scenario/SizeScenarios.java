@@ -3,7 +3,6 @@ package dev.rollcall.tools.simulate.scenario;
 import static dev.rollcall.tools.history.Guarantee.SIZE_CHANGES_NOTHING;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.ChangeLog;
@@ -37,7 +36,7 @@ final class SizeScenarios extends ClusterScript {
     addCrashedNodes(MANY_NODES);
     ScriptedMember n2 = member();
 
-    n1.call("resign()", ClusterMember::resign);
+    n1.resign();
 
     await(n2.isPrimary(), SOON.multipliedBy(2));
   }

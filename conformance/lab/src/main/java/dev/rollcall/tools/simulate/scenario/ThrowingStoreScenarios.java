@@ -8,7 +8,6 @@ import static dev.rollcall.tools.simulate.cluster.FaultyStore.ThrowPoint.IN_BEGI
 import static dev.rollcall.tools.simulate.cluster.FaultyStore.ThrowPoint.IN_READ;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.ClusterMember;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.tools.simulate.cluster.FaultyStore.ThrowPoint;
 import java.time.Duration;
@@ -56,7 +55,7 @@ abstract class ThrowingStoreScenarios extends ClusterScript {
       nextHeartbeat(n1);
 
       n1.throwInStore(oneOf(AFTER_COMMIT, BEFORE_COMMIT), 1, oneOf(error(), exception()));
-      either(() -> n1.call("resign()", ClusterMember::resign), n1::leave);
+      either(n1::resign, n1::leave);
       pass(SOON);
       n1.heal();
 

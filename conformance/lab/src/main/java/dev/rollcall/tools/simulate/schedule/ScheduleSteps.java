@@ -76,7 +76,8 @@ public final class ScheduleSteps {
           member -> call(member, Method.DEACTIVATE, entry, Actors::deactivate));
       case CAMPAIGN -> each(entry, member -> true, member -> fleet.elections().campaign(member, entry.actor()));
       case RESIGN -> each(entry, member -> true, member -> fleet.elections().resign(member, entry.actor()));
-      case PRIMARY_RESIGN -> each(entry, FleetMember::isPrimary, member -> member.request(member.api()::resign));
+      case PRIMARY_RESIGN ->
+          each(entry, FleetMember::isPrimary, member -> member.request(member.simulated()::resign));
       case REQUEST -> each(entry, FleetMember::isRunning,
           member -> member.request(() -> member.simulated().request(entry.request())));
       case PLACE_ACTOR ->
