@@ -10,6 +10,7 @@ import dev.rollcall.tools.history.Event.Source;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -70,8 +71,9 @@ public final class MembershipRequests {
       if (failure == null) {
         before.flatMap(first -> sample().map(last -> success.of(result, first, last))).ifPresent(history::record);
       } else {
-        history.require(documented.isInstance(failure), Guarantee.FUTURES_TELL_THE_TRUTH,
-            () -> source + "'s " + method + " fails with the undocumented " + failure);
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        history.require(documented.isInstance(cause), Guarantee.FUTURES_TELL_THE_TRUTH,
+            () -> source + "'s " + method + " fails with the undocumented " + cause);
       }
     });
     return future;

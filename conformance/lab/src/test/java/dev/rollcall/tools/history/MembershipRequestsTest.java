@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,7 +93,7 @@ class MembershipRequestsTest extends HistoryFixture {
   @Test
   void a_future_may_fail_only_as_documented() {
     requests.join(() -> CompletableFuture.failedFuture(new IllegalStateException()));
-    requests.leave(() -> CompletableFuture.failedFuture(new CancellationException()));
+    requests.leave(() -> CompletableFuture.failedFuture(new CompletionException(new CancellationException())));
     assertThat(history.violations()).isEmpty();
 
     requests.resign(() -> CompletableFuture.failedFuture(new IllegalStateException()));

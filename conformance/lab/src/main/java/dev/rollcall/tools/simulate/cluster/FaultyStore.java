@@ -70,7 +70,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
   private record Throwing(ThrowPoint point, double rate, Throwable thrown) {}
 
-  private record SingleFault(InjectedFault fault, Bytes key, BooleanSupplier when) {}
+  private record TargetedFault(InjectedFault fault, Bytes key, BooleanSupplier when) {}
 
   FaultyStore(Fleet fleet, FleetMember member, SplittableRandom random) {
     this.fleet = fleet;
@@ -212,9 +212,9 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   private CommitOutcome commit(Transaction transaction, boolean writes, boolean writesFaultyKey, long deadline) {
     call(deadline);
     mayThrow(ThrowPoint.BEFORE_COMMIT);
-    SingleFault single = faults.single;
-    boolean isSelected = writesFaultyKey && single != null && single.when.getAsBoolean();
-    Predicate<InjectedFault> injects = fault -> (isSelected && takeSingle(fault)) || shouldInject(fault);
+    TargetedFault targeted = faults.targeted;
+    boolean isSelected = writesFaultyKey && targeted != null && targeted.when.getAsBoolean();
+    Predicate<InjectedFault> injects = fault -> (isSelected && takeTargeted(fault)) || shouldInject(fault);
     if (writes && injects.test(CONFLICT_COMMITS)) {
       transaction.close();
       return CommitOutcome.Conflict.INSTANCE;
@@ -272,10 +272,10 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     }
   }
 
-  private boolean takeSingle(InjectedFault fault) {
-    boolean isDue = faults.single != null && faults.single.fault == fault;
+  private boolean takeTargeted(InjectedFault fault) {
+    boolean isDue = faults.targeted != null && faults.targeted.fault == fault && faults.targetedLeft > 0;
     if (isDue) {
-      faults.single = null;
+      faults.targetedLeft--;
       fleet.countFault(fault);
     }
     return isDue;
@@ -349,7 +349,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     }
 
     private void wrote(Bytes key) {
-      writesFaultyKey |= faults.single != null && faults.single.key.equals(key);
+      writesFaultyKey |= faults.targeted != null && faults.targeted.key.equals(key);
     }
 
     @Override
@@ -383,13 +383,14 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     private Throwing throwing;
     /** Where range reads time out, or null. */
     private KeyRange timingOut;
-    /** The fault that waits for one particular commit, or null. */
-    private SingleFault single;
+    /** The fault that waits for particular commits, or null. */
+    private TargetedFault targeted;
+    private int targetedLeft;
 
     /** Returns whether any fault is active, in which case each store call must be intercepted. */
     public boolean any() {
       return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || timingOut != null
-          || throwing != null || single != null;
+          || throwing != null || targeted != null;
     }
 
     /** Delays each store call by a random time up to {@code latency}. Zero disables the delay. */
@@ -416,9 +417,10 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       rates.put(fault, rate);
     }
 
-    /** Injects the fault once: into the first commit that writes the key while the condition holds. */
-    public void setOnce(InjectedFault fault, Bytes key, BooleanSupplier when) {
-      single = new SingleFault(fault, key, when);
+    /** Injects the fault into the next commits, up to the given number, that write the key while the condition holds. */
+    public void target(InjectedFault fault, int commits, Bytes key, BooleanSupplier when) {
+      targeted = new TargetedFault(fault, key, when);
+      targetedLeft = commits;
     }
 
     /** Makes the given fraction of calls throw an error or an unchecked exception. */
@@ -433,7 +435,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       callsUntilPause = 0;
       timingOut = null;
       throwing = null;
-      single = null;
+      targeted = null;
     }
   }
 }

@@ -22,6 +22,9 @@ import java.util.List;
 
 /** Gives each commit of {@code join}, {@code leave} and {@code resign} a conflict and each unknown outcome. */
 final class CommitOutcomeScenarios extends ClusterScript {
+  /** A step retries its first conflict by itself, so only a repeated one reaches the member's tasks. */
+  private static final int ATTEMPTS = 2;
+
   @Checks({FUTURES_TELL_THE_TRUTH, FUTURES_COMPLETE})
   void the_first_join_survives_each_outcome_of_its_commit() {
     ScriptedMember n1 = outsider();
@@ -88,7 +91,7 @@ final class CommitOutcomeScenarios extends ClusterScript {
     await(all.get(1).isPrimary().and(termIs(2)));
   }
 
-  /** The member's first commit that writes the key while its node is stored in this state. */
+  /** The commit in which a member writes the key while its node is stored in this state. */
   private record Commit(Bytes key, NodeState state) {}
 
   private Condition failStepFrom(ScriptedMember member, NodeState state) {
@@ -100,7 +103,7 @@ final class CommitOutcomeScenarios extends ClusterScript {
     InjectedFault fault = oneOf(CONFLICT_COMMITS, UNKNOWN_NOT_COMMITTED, UNKNOWN_COMMITTED, UNKNOWN_COMMITTED_LATER);
     run().log("* " + fault + " awaits the commit in which " + member + " writes " + Keys.describe(commit.key)
         + " while it is " + commit.state.specName());
-    member.machine().storeFaults().setOnce(fault, commit.key, member.isStoredAs(commit.state).test());
+    member.machine().storeFaults().target(fault, ATTEMPTS, commit.key, member.isStoredAs(commit.state).test());
     return new Condition(fault + " was injected", () -> run().fleet().injectedFaults().containsKey(fault));
   }
 
