@@ -417,7 +417,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       rates.put(fault, rate);
     }
 
-    /** Injects the fault into the next commits, up to the given number, that write the key while the condition holds. */
+    /** Injects the fault into at most this many commits that write the key while the condition holds. */
     public void target(InjectedFault fault, int commits, Bytes key, BooleanSupplier when) {
       targeted = new TargetedFault(fault, key, when);
       targetedLeft = commits;
