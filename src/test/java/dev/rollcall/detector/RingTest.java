@@ -144,6 +144,7 @@ class RingTest {
   }
 
   @Property(tries = 100)
+  @net.jqwik.api.Tag("slow")
   void a_few_surviving_nodes_remove_all_dead_nodes_wherever_they_are_on_the_monitoring_ring(
       @ForAll("massacres") String ring, @ForAll @IntRange(min = 1, max = 6) int votes,
       @ForAll @IntRange(max = 4) int more) {

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import org.slf4j.helpers.NOPLogger;
  * Tests every API call of a member in every lifecycle state. A call either succeeds, fails promptly, or waits until the
  * member moves to another state.
  */
+@Tag("slow")
 class LifecycleTableTest {
   private static final String TABLE = """
       call        NEW   ACTIVE NO_LEASE STOPPING RELEASING DRAINING LEFT  EVICTED CLOSED

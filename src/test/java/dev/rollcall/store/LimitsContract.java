@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the limits on transaction size and age. {@link ReadWriteContract} covers key and value sizes. */
@@ -73,6 +74,7 @@ public interface LimitsContract extends StoreFixture {
 
   /** FoundationDB's client adds 44 bytes to each write, and 24 to each conflict range. */
   @Test
+  @Tag("slow")
   default void the_overhead_of_small_writes_counts_towards_the_transaction_size() {
     assertTooLarge(t -> repeat(110_000, i -> t.set(Bytes.bigEndian(i), Bytes.EMPTY)));
   }

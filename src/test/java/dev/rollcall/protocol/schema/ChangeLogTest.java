@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -80,6 +81,7 @@ class ChangeLogTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
+  @Tag("slow")
   void applying_the_log_to_any_earlier_view_yields_the_current_view(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<MembershipView> views = new ArrayList<>();

@@ -33,6 +33,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the guarantees of {@link Actors} under races and store failures. */
@@ -49,6 +50,7 @@ class ActorsTest {
   }
 
   @Test
+  @Tag("slow")
   void reading_a_fence_never_throws_while_the_actor_is_activated_and_deactivated_concurrently() throws Exception {
     Actors actors = joined(new ManualMember("n1", store)).driver().actors();
     AtomicBoolean done = new AtomicBoolean();

@@ -146,6 +146,7 @@ class FailingHostTest {
   }
 
   @Test
+  @Tag("slow")
   void a_busy_cluster_retries_a_failing_host_with_backoff_and_readmits_it_after_a_repair() {
     ManualMember broken = startWithEjectedHost();
     long starts = starts(broken);
@@ -165,6 +166,7 @@ class FailingHostTest {
   }
 
   @Test
+  @Tag("slow")
   void an_idle_cluster_tests_a_failing_host_with_one_running_actor_at_a_time_until_the_host_is_repaired() {
     ManualMember broken = startWithEjectedHost();
     long stops = cluster.stops();
@@ -206,6 +208,7 @@ class FailingHostTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 5, 30})
+  @Tag("slow")
   void actors_that_fail_on_every_host_cause_no_host_to_be_excluded_from_placement(int poisoned) {
     List<ManualMember> hosts = List.of(cluster.join("n1"), cluster.join("n2"), cluster.join("n3"));
     hosts.forEach(host -> fails(host, "poison"));
@@ -242,6 +245,7 @@ class FailingHostTest {
   }
 
   @Test
+  @Tag("slow")
   void the_restart_backoff_of_an_actor_ends_when_the_host_of_its_last_failure_leaves() {
     ManualMember n1 = cluster.joinBroken("n1");
     ManualMember n2 = cluster.joinBroken("n2");

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the cause of an actor's failures can be found throughout its backoff. Runs in virtual time. */
@@ -62,6 +63,7 @@ class FailureCausesTest {
   }
 
   @Test
+  @Tag("slow")
   void the_primary_names_the_exception_of_a_factory_while_the_actor_moves_between_hosts() {
     ManualMember n1 = host("n1");
     ManualMember n2 = host("n2");

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,6 +107,7 @@ class HealthRecoveryTest {
 
   /** Announces exactly one full batch of incoming actors, so that the next poll resumes after the last key. */
   @Test
+  @Tag("slow")
   void the_stuck_migration_health_issue_clears_once_an_operator_deletes_invalid_keys_for_incoming_actors() {
     ManualMember.join(n2, n1);
     activateAtN2(ActivationTask.BATCH).forEach(

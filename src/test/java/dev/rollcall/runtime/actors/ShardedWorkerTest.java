@@ -31,6 +31,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
@@ -197,6 +198,7 @@ class ShardedWorkerTest {
   }
 
   @Test
+  @Tag("slow")
   void by_default_a_long_start_is_a_health_issue_and_is_never_given_up() {
     ManualMember n1 = host("n1");
     host("n2");

@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +108,7 @@ class HeartbeatWatchTest {
   }
 
   @Test
+  @Tag("slow")
   void a_member_temporarily_monitors_all_nodes_if_most_of_its_monitored_nodes_send_no_heartbeats() {
     joinWithDeadNodes(60);
     passSeconds(5);

@@ -31,6 +31,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests elections under store outages, unknown commit outcomes and damaged values. */
@@ -358,6 +359,7 @@ class ElectionFaultsTest {
   }
 
   @Test
+  @Tag("slow")
   void leadership_fails_over_after_the_drain_timeout_if_a_service_hangs_in_close_after_lease_expiry() {
     ManualMember stuck = withQueuedWorkers("n1", link);
     ManualMember n2 = new ManualMember("n2", store);
@@ -377,6 +379,7 @@ class ElectionFaultsTest {
   }
 
   @Test
+  @Tag("slow")
   void leadership_fails_over_after_the_drain_timeout_if_a_service_hangs_in_open_after_lease_expiry() {
     ManualMember stuck = withQueuedWorkers("n1", link);
     ManualMember n2 = new ManualMember("n2", store);

@@ -16,6 +16,7 @@ import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.store.memory.ScriptedStore;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,6 +53,7 @@ class ClonedMemberTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
+  @Tag("slow")
   void store_faults_never_make_a_member_conclude_that_its_process_was_cloned(long seed) {
     String repeat = Seeds.announce("ClonedMemberTest", seed);
     SplittableRandom random = new SplittableRandom(seed);

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the observers and members of one process share the store client's limited number of watches. */
@@ -54,6 +55,7 @@ class WatchBudgetTest {
   }
 
   @Test
+  @Tag("slow")
   void busy_observers_leave_enough_watches_for_a_member_on_the_same_client() {
     AtomicInteger open = new AtomicInteger();
     HookedLink client = limitedClient(open);

@@ -25,6 +25,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -138,6 +139,7 @@ class ActorStartTest {
   }
 
   @Test
+  @Tag("slow")
   void an_actor_that_fails_on_every_host_is_retried_with_backoff_and_does_not_affect_other_actors() {
     joined(n1, n2, n3);
     List<Duration> tries = tries(n1, n2, n3);
@@ -181,6 +183,7 @@ class ActorStartTest {
   }
 
   @Test
+  @Tag("slow")
   void the_restart_delay_of_an_actor_has_random_jitter() {
     assertThat(sixthTry(0.1)).isLessThan(sixthTry(0.5));
     assertThat(sixthTry(0.5)).isLessThan(sixthTry(0.9));
@@ -291,6 +294,7 @@ class ActorStartTest {
   }
 
   @Test
+  @Tag("slow")
   void the_primary_reports_a_health_issue_and_does_not_busy_loop_when_many_actors_fail_to_start() {
     joined(n1);
     n1.listener().onEvent(event -> {

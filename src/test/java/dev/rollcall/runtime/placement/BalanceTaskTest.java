@@ -58,6 +58,7 @@ class BalanceTaskTest {
 
   @ParameterizedTest
   @CsvSource({"400, 10", "6, 1", "3, 1", "41, 2"})
+  @Tag("slow")
   void rebalancing_gives_a_rejoined_node_its_share_of_actors_within_a_minute(int actors, int difference) {
     ManualMember.join(members);
     for (int i = 0; i < members.length; i++) {

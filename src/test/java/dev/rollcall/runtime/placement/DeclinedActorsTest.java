@@ -30,6 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -97,6 +98,7 @@ class DeclinedActorsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void declined_actors_do_not_delay_the_migration_of_others(Decline decline) {
     ManualMember primary = cluster.join("n1");
     cluster.crash(gpuHost(1_050));
@@ -109,6 +111,7 @@ class DeclinedActorsTest {
   }
 
   @Test
+  @Tag("slow")
   void actors_that_have_long_been_declined_are_retried_at_a_limited_rate_and_do_not_delay_a_later_migration() {
     ManualMember primary = cluster.join("n1");
     ManualMember later = cluster.join("n2");
@@ -215,6 +218,7 @@ class DeclinedActorsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_strategy_that_throws_for_all_actors_is_retried_with_one_batch_per_poll() {
     ManualMember primary = cluster.join("n1");
     cluster.crash(gpuHost(1_000));
@@ -379,6 +383,7 @@ class DeclinedActorsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void declined_actors_do_not_keep_the_others_from_being_rebalanced(Decline decline) {
     ManualMember host = gpuHost(450);
     strategy = decline::choose;

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -56,6 +57,7 @@ class HostChurnTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NONE", "LAST_RESORT"})
+  @Tag("slow")
   void a_flapping_member_that_hosts_no_actors_does_not_delay_rebalancing(Hosting hosting) {
     join("n1", Hosting.ANY);
     ManualMember gateway = join("gateway", hosting);
@@ -99,6 +101,7 @@ class HostChurnTest {
   }
 
   @Test
+  @Tag("slow")
   void only_the_restarting_host_stops_actors_during_a_long_rolling_restart() {
     IntStream.range(0, 10).forEach(i -> join("n" + i, Hosting.ANY));
     placeAll();

@@ -25,6 +25,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the primary migrates actors, including when the placement strategy misbehaves. */
@@ -235,6 +236,7 @@ class MigrationTaskTest {
   }
 
   @Test
+  @Tag("slow")
   void a_thousand_actors_migrate_without_a_delay_between_batches() {
     ActorId[] actors = new ActorId[1_000];
     for (int i = 0; i < actors.length; i++) {

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that rebalancing reaches a deterministic strategy's placement, and comes to rest under other strategies. */
+@Tag("slow")
 class MisplacedActorsTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");
@@ -109,7 +110,6 @@ class MisplacedActorsTest {
   }
 
   @Test
-  @Tag("slow")
   void disputed_actors_that_collect_on_two_of_many_hosts_come_to_rest() {
     cluster.strategy = (candidates, loads) -> strategy.choose(candidates, loads);
     IntStream.range(0, 8).forEach(i -> cluster.join("n" + i));
@@ -130,7 +130,6 @@ class MisplacedActorsTest {
   }
 
   @Test
-  @Tag("slow")
   void a_strategy_that_all_members_switch_back_and_forth_is_followed_each_time() {
     twoHostsWith(20);
 

@@ -33,6 +33,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,6 +118,7 @@ class RequiredActorsTest {
   }
 
   @Test
+  @Tag("slow")
   void ten_members_that_start_together_read_at_most_twice_the_placements_that_one_does() {
     long alone = new RequiredActorsTest().readsToStart(1, 2_000);
 
@@ -125,6 +127,7 @@ class RequiredActorsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_slow_claimant_keeps_its_claim_while_it_makes_progress() {
     start("n1", shards(0, 2_500));
     start("n2", shards(0, 2_500));

@@ -81,6 +81,7 @@ class CleanupTaskTest {
   }
 
   @Test
+  @Tag("slow")
   void the_retention_period_restarts_when_a_node_fails_again() {
     joinsAndDies();
     n1.advance(FORGET_AFTER.dividedBy(2));
@@ -89,6 +90,7 @@ class CleanupTaskTest {
   }
 
   @Test
+  @Tag("slow")
   void a_new_primary_waits_a_full_retention_period_before_removing_a_failed_node() {
     joinsAndDies();
     n1.advance(FORGET_AFTER.dividedBy(2));
@@ -100,6 +102,7 @@ class CleanupTaskTest {
   }
 
   @Test
+  @Tag("slow")
   void a_reelected_primary_scans_for_obsolete_records_immediately() {
     joinsAndDies();
     n1.driver().leave();
@@ -110,6 +113,7 @@ class CleanupTaskTest {
 
   /** A node has no record while it waits out its rejoin delay. */
   @Test
+  @Tag("slow")
   void a_failure_count_is_kept_for_twice_the_maximum_rejoin_delay_after_the_node_record_is_gone() {
     ManualMember hasty = member("n0", Duration.ofSeconds(10));
     n1.driver().leave();
@@ -167,6 +171,7 @@ class CleanupTaskTest {
   }
 
   @Test
+  @Tag("slow")
   void the_elections_of_a_dead_leader_are_removed_if_they_have_no_candidates() {
     ManualMember n2 = member("n2", FORGET_AFTER);
     n2.driver().join();

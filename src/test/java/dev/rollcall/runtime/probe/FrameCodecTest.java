@@ -13,6 +13,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
@@ -61,6 +62,7 @@ class FrameCodecTest {
 
   /** A sender that knows the secret can still produce invalid fields. */
   @Property
+  @Tag("slow")
   void a_frame_with_random_fields_and_a_valid_mac_is_either_rejected_or_decoded_losslessly(
       @ForAll("frames") ProbeFrame frame, @ForAll byte[] noise) {
     byte[] bytes = codec.encode(frame);

@@ -8,6 +8,7 @@ import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Compares both representations of {@link KeySet}, list and tree, with a {@link BitSet}. */
 class KeySetTest {
@@ -65,6 +66,7 @@ class KeySetTest {
   }
 
   @Property(tries = 500)
+  @Tag("slow")
   void adding_a_range_to_a_key_set_can_exclude_the_keys_of_another_set(@ForAll Random random) {
     KeySetTest made = random(random);
     KeySetTest except = random(random);

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Tests the B+ tree with enough keys to split, merge and remove nodes on several levels. */
 class SortedEntriesTest {
@@ -32,6 +33,7 @@ class SortedEntriesTest {
   }
 
   @Property(tries = 10)
+  @Tag("slow")
   void random_updates_give_the_same_contents_as_a_tree_map(@ForAll Random random) {
     SortedEntries entries = SortedEntries.EMPTY;
     TreeMap<Bytes, Bytes> model = new TreeMap<>();

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -221,6 +222,7 @@ class ConformanceTestsTest {
   }
 
   @Test
+  @Tag("slow")
   void no_tests_are_generated_for_an_invalid_or_empty_model() throws IOException {
     Conformance unloadable = of("Other = 1", () -> new Level(0, 3, 0));
     assertThatThrownBy(() -> ConformanceTests.perAction(unloadable)).isInstanceOf(AssertionError.class)
@@ -232,6 +234,7 @@ class ConformanceTestsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_class_with_a_wrong_transition_or_guard_fails_at_least_one_of_the_generated_trace_tests() throws IOException {
     assertThat(results(ConformanceTests.perTrace(of("Max = 3", () -> new Level(0, 3, 1)))))
         .anyMatch(result -> result.endsWith(" failed"));
@@ -283,6 +286,7 @@ class ConformanceTestsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_shared_replay_fails_on_a_missing_guard_or_a_violated_property() throws IOException {
     assertThat(results(replayed("Max = 3", () -> new Level(0, 4, 0)).stream())).contains("Up failed");
     assertThat(results(replayed("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0)).stream()))
@@ -290,6 +294,7 @@ class ConformanceTestsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_shared_replay_fails_on_an_action_that_is_never_taken_or_on_a_diverging_file() throws IOException {
     assertThat(results(replayed("Max = 2", () -> new Level(0, 2, 0)).stream()))
         .containsExactly("Down passed", "Drop failed", "Up passed", "the whole model passed");
@@ -322,6 +327,7 @@ class ConformanceTestsTest {
   }
 
   @Test
+  @Tag("slow")
   void every_kind_of_test_names_the_broken_guard_and_its_values() throws IOException {
     Conformance unguarded = of("Max = 3", () -> new Level(0, 4, 0));
     for (Stream<DynamicTest> tests : List.of(ConformanceTests.perAction(unguarded),

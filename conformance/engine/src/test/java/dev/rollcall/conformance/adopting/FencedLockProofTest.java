@@ -7,6 +7,7 @@ import dev.rollcall.conformance.Proofs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class FencedLockProofTest {
   }
 
   @Test
+  @Tag("slow")
   void the_guide_quotes_the_output_of_invariant_inference() throws IOException {
     Path cfg = Files.writeString(temp.resolve("FencedLock.cfg"),
         Files.readString(CFG).replace("  TokensWereGiven\n", ""));

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
@@ -300,6 +301,7 @@ class UnobservedTest {
   }
 
   @Test
+  @Tag("slow")
   void the_tests_of_traces_pass_for_a_correct_class_and_find_each_fault() throws IOException {
     for (Fault fault : Fault.values()) {
       Conformance game = game(Copied.class, fault);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class ClaimsTest {
       2 * n             | 3 * n             | changed CONSTANT Limit
       used < 5          | used < 1          | changed CONSTRAINT Bound
       """)
+  @Tag("slow")
   void an_edit_changes_exactly_the_claims_that_reach_it(String old, String now, String expected) throws IOException {
     assertThat(String.join(", ", changes(old, now))).isEqualTo(expected);
   }

@@ -20,6 +20,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ class PreflightTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"FencedLock", "EvictingCache", "TicketQueue", "Office"})
+  @Tag("slow")
   void the_generated_adapter_interface_compiles(String module) throws IOException {
     Preflight preflight = of(module);
     assertThat(preflight.problem()).isEmpty();

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,7 @@ class CountingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {NAMES, NUMBERS})
+  @Tag("slow")
   void laws_of_finite_sets_are_proved(String universe) throws IOException {
     List<String> laws = """
         Size(A) >= 0
@@ -139,6 +141,7 @@ class CountingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {NAMES, NUMBERS})
+  @Tag("slow")
   void a_random_cardinality_claim_is_proved_only_if_tlc_also_finds_it_true(String universe) throws IOException {
     System.out.println("CountingTest: -Dseed=" + SEED + " -Dclaims=" + CLAIMS);
     Claims random = new Claims(new Random(SEED + universe.length()));

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class CrossCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void a_cross_check_reports_a_timeout_that_occurs_after_it_has_checked_some_states() throws IOException {
     TlcRun run = run(COUNTER + "Safe == x >= 0", SAFE);
     Duration limit = Duration.ofSeconds(1);
@@ -95,6 +97,7 @@ class CrossCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void a_cross_check_that_times_out_before_the_first_state_fails() throws IOException {
     TlcRun run = run("Init == x \\in 0..999999 /\\ x < 0\nNext == x' = x\nSafe == TRUE", SAFE);
     assertThat(CrossChecker.run(run.withTimeLimit(Duration.ZERO), 100).problem(ENTRY).orElseThrow())

@@ -73,6 +73,7 @@ class FalseProofsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_standard_operator_keeps_its_meaning_when_passed_as_an_argument() throws IOException {
     module("Order", "CONSTANT Less(_, _)\nOrdered(a, b) == Less(a, b)\n");
 
@@ -108,6 +109,7 @@ class FalseProofsTest {
   }
 
   @Test
+  @Tag("slow")
   void an_override_does_not_affect_definitions_of_the_same_name_in_other_modules() throws IOException {
     module("Lib", "CONSTANT C\nKept(i) == i\nNone == 1\nOp(i) == 0\nTop == 0\nUses == <<Kept(1), None, Op(1), Top>>\n");
 
@@ -147,6 +149,7 @@ class FalseProofsTest {
   }
 
   @Test
+  @Tag("slow")
   void configured_model_values_belong_to_their_sets_and_differ_from_strings() throws IOException {
     assertThat(actions(prove("""
         EXTENDS Integers
@@ -237,6 +240,7 @@ class FalseProofsTest {
   }
 
   @Test
+  @Tag("slow")
   void the_prover_rejects_a_spec_that_uses_an_operator_with_a_java_module_override() throws IOException {
     Path library = Files.createDirectory(directory.resolve("library"));
     Files.writeString(library.resolve("Native.tla"), "---- MODULE Native ----\nOne(i) == 0\n====\n");

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,7 @@ class SpecFormsTest {
           [n \\in Nodes |-> 0] ; x' = [n \\in {} |-> 0]  ; DOMAIN x \\subseteq Nodes               ; DOMAIN x = Nodes
           [i \\in 1 .. 2 |-> 0] ; x' = Tail(x \\o x \\o <<0>>) ; Len(x) > 1                        ; DOMAIN x = 1 .. 2
           """)
+  @Tag("slow")
   void type_inference_includes_the_values_that_steps_assign(
       String initial, String next, String holds, String fails) throws IOException {
     String module = "VARIABLE x\nSpec == x = " + initial + " /\\ [][" + next + "]_x\nHolds == " + holds

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,7 @@ class TranslationCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void a_string_that_is_spelled_like_a_model_value_does_not_fail_the_translation_check() {
     TlcRun run = run(MODULE.substring(0, MODULE.indexOf("Init")) + """
         Init == x = "None"

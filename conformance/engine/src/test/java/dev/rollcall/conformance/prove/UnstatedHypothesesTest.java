@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
+  @Tag("slow")
   void the_prover_does_not_limit_the_domain_of_a_function_constant_to_its_configured_elements() throws IOException {
     assertThat(proved("""
         CONSTANTS Nodes, Ids, Zone, Rank
@@ -63,6 +65,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
+  @Tag("slow")
   void a_property_that_uses_a_model_value_as_another_type_is_not_proved() throws IOException {
     assertThat(proved("""
         CONSTANTS Nodes, None, Lost
@@ -113,6 +116,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
+  @Tag("slow")
   void an_assume_statement_takes_precedence_over_the_configured_value_in_determining_a_constant_type()
       throws IOException {
     assertThat(proved("""

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class ActionNamesTest {
   }
 
   @Test
+  @Tag("slow")
   void two_instances_of_a_module_have_distinct_action_names() throws IOException {
     Files.write(temp.resolve("Counter.tla"), List.of("---- MODULE Counter ----", "EXTENDS Naturals", "VARIABLE n",
         "Up == n < 2 /\\ n' = n + 1", "Down == n > 0 /\\ n' = n - 1", "Next == Up \\/ Down", "===="));
@@ -78,6 +80,7 @@ class ActionNamesTest {
   }
 
   @Test
+  @Tag("slow")
   void the_configuration_can_override_a_guard_with_an_action_formula() throws IOException {
     configure("INIT Init", "NEXT Next", "CONSTANT Time <- Tick");
     CheckResult result = check("VARIABLES x, y", "Init == x = 0 /\\ y = 0", "Time == TRUE", "Tick == y' = 1 - y",

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ class CorrectionsTest {
   }
 
   @RepeatedTest(10)
+  @Tag("slow")
   void a_liveness_violation_is_always_found_with_several_workers() {
     Violated violated = Specs.violated(Tlc.check(Specs.run("Blink", "Blink").withWorkers(2)));
     assertThat(violated.property()).isEqualTo("GoesOnOnce");
@@ -60,6 +62,7 @@ class CorrectionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"INIT Pairs NEXT PutUnsorted INVARIANT SetIsIntact",
       "SPECIFICATION Marking PROPERTY BoundSetIsIntact"})
+  @Tag("slow")
   void an_unsorted_set_loses_no_elements_when_several_tlc_workers_share_it(String config) throws IOException {
     CheckResult result = faults(config, 4);
     assertThat(result.outcome().getClass()).isEqualTo(Outcome.Passed.class);

@@ -10,6 +10,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class LibraryTest {
   }
 
   @Test
+  @Tag("slow")
   void a_library_of_tla_modules_is_loaded_from_a_jar() throws IOException {
     Path jar = directory.resolve("library.jar");
     try (OutputStream file = Files.newOutputStream(jar); JarOutputStream entries = new JarOutputStream(file)) {
@@ -77,6 +79,7 @@ class LibraryTest {
   }
 
   @Test
+  @Tag("slow")
   void a_missing_module_or_library_is_reported_with_a_remedy() {
     assertThat(Specs.error(Tlc.check(run)).message()).contains("Put Doubling.tla beside the spec")
         .contains("TlcRun.withLibrary");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class NonAsciiStringsTest {
   /** The queue holds 16,384 states in memory. Concatenation reads the text, whereas equality compares only an ID. */
   @ParameterizedTest
   @ValueSource(strings = {"Zoë", "日ǫ!", "ÿ00eb"})
+  @Tag("slow")
   void a_string_survives_the_disk_queue(String text) throws IOException {
     CheckResult result = check("x \\in (1..20000) \\X {\"" + text + "\"}",
         "Assert(x[2] \\o \"!\" = \"" + text + "!\", x) /\\ UNCHANGED x", "TRUE");

@@ -9,6 +9,7 @@ import dev.rollcall.conformance.tlc.Outcome.Violated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class SoundnessTest {
   }
 
   @Test
+  @Tag("slow")
   void deadlocks_are_found_if_the_configuration_enables_the_check() throws IOException {
     TlcRun run = with(Specs.counter("Deadlock"), "CHECK_DEADLOCK TRUE");
     Violated found = Specs.violated(Tlc.check(run));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class StrayCharacterTest {
   private Path directory;
 
   @Test
+  @Tag("slow")
   void only_white_space_is_accepted_between_two_sections() throws IOException {
     for (int character : CHARACTERS) {
       assertThat(isAccepted(character, CONFIG.indexOf("PROPERTY"))).as("U+%04X", character)
@@ -62,6 +64,7 @@ class StrayCharacterTest {
   }
 
   @Test
+  @Tag("slow")
   void no_character_at_any_position_loses_a_property() throws IOException {
     Random random = new Random(SEED);
     int accepted = 0;

@@ -93,6 +93,7 @@ class TransitionListenerTest {
   }
 
   @Test
+  @Tag("slow")
   void the_successors_of_a_state_can_be_computed_after_the_run() {
     Tlc.check(Specs.counter("Constrained").withTransitions(listener));
     assertThat(initial.get(0).steps()).extracting(step -> step.label().action() + " " + step.to().values().get("n"))

@@ -18,6 +18,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,12 +46,14 @@ class ItfRoundTripTest {
   }
 
   @Property(tries = 300)
+  @Tag("slow")
   void a_trace_survives_a_round_trip(
       @ForAll("traces") Trace trace, @ForAll ItfWriter.Layout layout) {
     assertThat(read(ItfWriter.toString(trace, layout))).isEqualTo(trace);
   }
 
   @Property(tries = 100)
+  @Tag("slow")
   void the_order_of_top_level_json_keys_does_not_matter(
       @ForAll("traces") Trace trace, @ForAll Random random) throws IOException {
     ObjectMapper json = new ObjectMapper();

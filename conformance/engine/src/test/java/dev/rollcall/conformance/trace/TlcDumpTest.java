@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +111,7 @@ class TlcDumpTest {
   }
 
   @Test
+  @Tag("slow")
   void a_randomly_corrupted_dump_is_either_rejected_or_still_a_path() throws IOException {
     int rejected = 0;
     int runs = 2_000;

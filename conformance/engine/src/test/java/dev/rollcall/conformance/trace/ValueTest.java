@@ -11,6 +11,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ValueTest {
@@ -75,6 +76,7 @@ class ValueTest {
   }
 
   @Property(tries = 200)
+  @Tag("slow")
   void a_set_contains_exactly_its_elements(@ForAll("values") Value a, @ForAll("values") Value b) {
     Value.Set set = (Value.Set) Value.setOf(List.of(a));
     assertThat(set.contains(a)).isTrue();

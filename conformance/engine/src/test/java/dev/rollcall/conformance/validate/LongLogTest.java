@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the validator's memory stays bounded on a log in which no value occurs twice. */
+@Tag("slow")
 class LongLogTest {
   private static final String SPEC = """
       ---- MODULE Tickets ----

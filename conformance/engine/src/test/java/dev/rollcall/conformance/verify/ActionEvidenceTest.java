@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that no action escapes a kind of check. The liveness model starts without {@code Release}. */
@@ -42,6 +43,7 @@ class ActionEvidenceTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void an_action_that_no_liveness_model_enables_needs_a_reason() {
     assertOnlyProblem(verify(), "action Release is enabled in no liveness model of door", "\"from\": \"liveness\"");
 
@@ -50,6 +52,7 @@ class ActionEvidenceTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_reason_must_go_once_the_evidence_exists() {
     exemptReleaseFromLiveness();
     addModelWithAllActions("'name': 'Live', 'set': 'quick', 'liveness': true");
@@ -75,6 +78,7 @@ class ActionEvidenceTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void one_note_names_what_only_a_larger_set_checks_and_the_command() {
     door.replacing("models.json", "\"faults\": true", "\"faults\": false")
         .replacing("models.json", "\"covering\": true", "\"covering\": false");

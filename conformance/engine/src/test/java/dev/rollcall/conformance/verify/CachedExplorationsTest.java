@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Changes each input of an exploration that is cached by its graph, except the code; see {@code CacheKeysTest}. */
@@ -32,6 +33,7 @@ class CachedExplorationsTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void an_edit_that_keeps_the_graph_reuses_the_exploration_and_gives_the_same_verdict() throws IOException {
     keepOneSpecMutant();
     verify(CORRECT);
@@ -60,6 +62,7 @@ class CachedExplorationsTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void other_checks_mutants_or_fields_of_the_model_are_explored() throws IOException {
     isReused();
     assertThat(isReused(ExploreOptions.ALL.without(Check.TORN_STEP), CORRECT)).isFalse();

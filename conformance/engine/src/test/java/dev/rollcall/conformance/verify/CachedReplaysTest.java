@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Changes each input of a cached replay, except the code, which {@code CacheKeysTest} changes. */
@@ -43,6 +44,7 @@ class CachedReplaysTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_pass_does_not_count_for_another_store() throws Exception {
     verifyOn("Memory");
     assertThat(verifyOn("Memory").kept()).contains("Memory " + SUITE, "Memory covering Small");
@@ -50,6 +52,7 @@ class CachedReplaysTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_pass_does_not_count_for_another_system() {
     verify(CORRECT);
     door.replacing("models.json", "\"system\": \"door\"", "\"system\": \"gate\"");
@@ -57,12 +60,14 @@ class CachedReplaysTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_divergence_is_not_cached() throws Exception {
     verifyOn("Memory", Door.Flaw.STUCK);
     assertThat(verifyOn("Memory", Door.Flaw.STUCK).problems()).hasSize(2);
   }
 
   @Test
+  @Tag("slow")
   void replays_on_a_store_that_was_not_declared_cacheable_always_run() throws Exception {
     verifyOn("Remote");
     assertThat(verifyOn("Remote").kept()).contains(SUITE).noneMatch(name -> name.contains("Remote"));

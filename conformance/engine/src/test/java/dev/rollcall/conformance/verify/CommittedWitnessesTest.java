@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ class CommittedWitnessesTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_trace_that_an_edit_has_outdated_is_no_divergence() throws Exception {
     door.replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c]", "  /\\ uses[c]");
     Definitions.write(door.directory());

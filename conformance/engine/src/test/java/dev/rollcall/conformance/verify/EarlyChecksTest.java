@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which checks run ahead of their stages, and that the order does not change the diagnosis. */
@@ -60,6 +61,7 @@ class EarlyChecksTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void after_an_edit_no_walk_is_replayed_before_the_models_are_checked() throws Exception {
     door.replacing("Door.tla", "uses[c] <= MaxUses", "uses[c] < MaxUses \\/ \\E d \\in Clients : uses[d] = 0");
 
@@ -88,6 +90,7 @@ class EarlyChecksTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void after_an_edit_of_the_code_alone_the_simulation_precedes_the_explorations() throws Exception {
     Verdict verdict = afterCodeEdit(List.of("door"));
 
@@ -96,6 +99,7 @@ class EarlyChecksTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_removed_guard_that_only_a_guard_trace_tests_fails_before_the_simulation() throws Exception {
     door.replacing("models.json", "\"length\": 6", "\"length\": 1").replacing("models.json", "\"mutants\": [", """
         "mutants": [{"name": "Acquire.limit", "drops": "uses[c] < MaxUses", "module": "Door", "cfg": "Small.cfg",
@@ -105,11 +109,13 @@ class EarlyChecksTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_system_without_guard_traces_is_explored_before_the_simulation() throws Exception {
     assertOnlyProblem(afterCodeEdit(List.of(), Door.Flaw.TORN), "diverges from model Small");
   }
 
   @Test
+  @Tag("slow")
   void the_model_that_failed_last_is_explored_before_the_simulation() throws Exception {
     afterCodeEdit(List.of(), Door.Flaw.TORN);
 
@@ -117,6 +123,7 @@ class EarlyChecksTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_simulation_stays_last_while_a_check_of_the_spec_is_pending() throws Exception {
     clearCache();
 
@@ -131,6 +138,7 @@ class EarlyChecksTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_guard_that_only_the_spec_has_fails_in_the_smallest_model_before_any_trace_is_replayed() throws Exception {
     addLargerModel();
     door.replacing("Door.tla", LIMIT, LIMIT + UNWITNESSED_GUARD);
@@ -144,6 +152,7 @@ class EarlyChecksTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_step_that_the_code_refuses_does_not_end_the_run_early() throws Exception {
     door.replacing("Small.cfg", "  UsesAreLimited\n", "");
     pin("Small");
@@ -166,6 +175,7 @@ class EarlyChecksTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void an_added_guard_that_breaks_a_property_is_blamed_on_the_spec() throws Exception {
     door.replacing("Door.tla", "Next ==", "Open == holder = {} /\\ uses # [c \\in Clients |-> 2]\n"
         + "NeverStuck == Open => ENABLED \\E c \\in Clients : Acquire(c)\n\nNext ==")

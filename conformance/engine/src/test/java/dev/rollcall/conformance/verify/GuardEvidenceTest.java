@@ -47,6 +47,7 @@ class GuardEvidenceTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_witness_fails_once_a_second_guard_refuses_its_step_and_accepting_does_not_excuse_it() throws Exception {
     declare("Acquire(c = c2)", "holder={}");
     assertThat(verification(CODE).run().problems()).isEmpty();
@@ -86,6 +87,7 @@ class GuardEvidenceTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_counterexample_of_a_spec_mutant_tests_a_guard_that_no_witness_shows() throws Exception {
     editAcquire();
 
@@ -113,6 +115,7 @@ class GuardEvidenceTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_damaged_guard_trace_is_exported_again() throws Exception {
     verification(CODE).run();
     Path file = options("out", 1).files().guardTrace("Acquire.limit");

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each model violates a property, which no committed trace checks. A fail-fast run therefore shows which ran first. */
+@Tag("slow")
 class ModelOrderTest extends DoorVerification {
   @BeforeEach
   void addFailingModels() throws IOException {

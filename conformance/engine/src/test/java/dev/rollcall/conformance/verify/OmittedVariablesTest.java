@@ -11,6 +11,7 @@ import dev.rollcall.conformance.report.Progress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a verification lists every place at which a new variable is missing. */
@@ -55,6 +56,7 @@ class OmittedVariablesTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void an_edit_with_an_omission_that_tlc_would_not_reach_fails_only_if_the_manifest_opts_in() throws IOException {
     keepOneSpecMutant();
     addModule("Forced", "EXTENDS Door", "Force == holder' = {}", "Whole == Init /\\ [][Next \\/ Force]_vars");

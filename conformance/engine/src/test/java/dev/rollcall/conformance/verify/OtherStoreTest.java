@@ -44,6 +44,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void witness_traces_and_traces_that_cover_every_transition_are_replayed_on_a_second_store() throws IOException {
     Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory())));
     assertThat(verdict.problems()).isEmpty();

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests cache reuse between quick and standard verification runs. A standard run includes all quick checks. It also
  * runs long step sequences without restoring the implementation from snapshots.
  */
+@Tag("slow")
 class ResultsOfAnotherSetTest {
   private static final String JOB = "Small with faults and mutants";
 

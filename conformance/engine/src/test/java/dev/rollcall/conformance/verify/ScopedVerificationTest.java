@@ -71,6 +71,7 @@ class ScopedVerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_system_gets_every_kind_of_check_and_is_not_failed_by_another() throws Exception {
     gate = new Implementation(Door.factory(Door.Flaw.NO_FREE), List.of(NO_FREE));
 
@@ -117,6 +118,7 @@ class ScopedVerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_verdict_names_its_scope_and_what_it_left_out() throws Exception {
     Verdict verdict = only("Wide").run();
     ByteArrayOutputStream console = new ByteArrayOutputStream();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a verification reports and caches a stage that simulates. */
@@ -81,6 +82,7 @@ class SimulationStageTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_missed_witness_fails_until_somebody_writes_its_reason() throws IOException, InterruptedException {
     String explained = witness(1) + ": too slow\n";
     Path file = Files.writeString(temp.resolve("traces/missed-by-lost.txt"), explained);
@@ -106,6 +108,7 @@ class SimulationStageTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void accepting_removes_the_reason_of_a_witness_that_is_now_reached() throws IOException, InterruptedException {
     String needed = witness(0) + ": needs a clone\n";
     Path file = Files.writeString(temp.resolve("traces/missed-by-gained.txt"),
@@ -118,6 +121,7 @@ class SimulationStageTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_traces_of_an_earlier_release_pass_with_a_note() throws IOException, InterruptedException {
     Path file = temp.resolve("traces/missed-by-earlier.txt");
     missed = Map.of(witness(0), "step 2");
@@ -134,6 +138,7 @@ class SimulationStageTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void only_a_pass_is_cached() throws IOException, InterruptedException {
     simulate("cached", Optional.of(FAILURE));
     simulate("cached", Optional.empty());

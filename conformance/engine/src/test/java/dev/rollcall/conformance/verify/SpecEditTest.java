@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,7 @@ class SpecEditTest extends DoorVerification {
 
   @ParameterizedTest
   @ValueSource(strings = {"door", "Empty"})
+  @Tag("slow")
   void the_counterexample_of_a_mutant_refutes_a_weakened_guard(String name) throws Exception {
     door.replacing("Door.tla", LIMIT, LIMIT + " + 1");
     assertThat(answerBeforeAnyModel(name))
@@ -60,6 +62,7 @@ class SpecEditTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_answer_names_the_chosen_model_if_it_has_the_violation_of_a_committed_trace() throws Exception {
     door.replacing("Door.tla", LIMIT, LIMIT + " + 1");
     assertThat(answerBeforeAnyModel("Small"))
@@ -68,6 +71,7 @@ class SpecEditTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_answer_does_not_name_a_chosen_model_in_which_the_violated_property_holds() throws Exception {
     door.replacing("Door.tla", LIMIT, LIMIT + " + 1")
         .replacing("Empty.cfg", "CONSTRAINT", "INVARIANT UsesAreLimited CONSTRAINT");
@@ -83,6 +87,7 @@ class SpecEditTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_property_that_only_a_witness_lists_is_no_claim() throws Exception {
     door.with("Never.cfg", Files.readString(door.file("Small.cfg")), "INVARIANT IsEmpty")
         .replacing("models.json", "Small.cfg\", \"kind\": \"step\"", "Never.cfg\", \"kind\": \"step\"")
@@ -99,18 +104,21 @@ class SpecEditTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_implementation_must_follow_the_new_values_of_a_witness() throws Exception {
     door.replacing("Door.tla", "UNCHANGED uses", "uses' = [uses EXCEPT ![c] = MaxUses]");
     assertThat(answerBeforeAnyModel("Empty")).startsWith("The implementation differs").contains("Release(c = c1)");
   }
 
   @Test
+  @Tag("slow")
   void the_implementation_must_refuse_the_step_at_which_a_witness_now_ends() throws Exception {
     door.replacing("Door.tla", LIMIT, LIMIT + "\n  /\\ \\A other \\in Clients \\ {c} : uses[other] = 0");
     assertThat(answerBeforeAnyModel("Empty")).contains("try  Acquire(c = c2)\nBroken guard: ");
   }
 
   @Test
+  @Tag("slow")
   void of_several_outcomes_a_witness_keeps_the_committed_one() throws Exception {
     door.replacing("Door.tla", "/\\ holder' = {}\n  /\\ UNCH", "/\\ holder' \\in {{}, holder}\n  /\\ UNCH");
     Verdict verdict = verifyOnly("Empty");
@@ -119,6 +127,7 @@ class SpecEditTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_witness_that_cannot_be_followed_is_named_and_is_no_violation_even_if_cached() throws Exception {
     Path file = temp.resolve("traces/SomeoneComesOut.itf.json");
     Files.writeString(file, Files.readString(file).replace("Release", "Leave"));
@@ -134,12 +143,14 @@ class SpecEditTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void without_an_edit_no_trace_is_followed() throws Exception {
     assertThat(verifyOnly("Empty").messages()).isEmpty();
     assertThat(temp.resolve("out/work/followed")).doesNotExist();
   }
 
   @Test
+  @Tag("slow")
   void an_edit_that_changes_no_state_graph_gets_the_wider_command() throws Exception {
     door.replacing("Door.tla", "== c \\in holder", "== holder = {c}");
     Verdict verdict = verifyOnly("Empty");

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,7 @@ class StageResultTest {
   }
 
   @Test
+  @Tag("slow")
   void a_model_with_only_mutants_reports_that_no_failure_was_injected() throws IOException, InterruptedException {
     door.replacing("models.json", "\"faults\": true", "\"faults\": false")
         .replacing("models.json", "\"covering\": true", "\"covering\": false");
@@ -71,12 +73,14 @@ class StageResultTest {
   }
 
   @Test
+  @Tag("slow")
   void the_mutant_stage_does_not_pass_if_an_implementation_mutant_survives() throws IOException, InterruptedException {
     assertThat(passed(Door.Flaw.STUCK)).extracting(StageResult::stage).containsExactly("model check", "conformance",
         "store failures");
   }
 
   @Test
+  @Tag("slow")
   void no_stage_is_reported_as_passed_after_a_failure() throws IOException, InterruptedException {
     assertThat(passed(Door.Flaw.NO_FREE, Door.Flaw.STUCK)).isEmpty();
   }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Runs complete verifications of a small spec, including every kind of failure. */
 class VerificationTest extends DoorVerification {
   @Test
+  @Tag("slow")
   void each_system_is_checked_only_against_its_own_manifest_entries() throws IOException {
     Implementation wrong = new Implementation(Door.factory(Door.Flaw.NO_LIMIT), List.of());
     Verdict verdict = verifyTwo(wrong);
@@ -62,6 +63,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_the_implementation_declares_no_mutants() throws IOException {
     keepOneSpecMutant();
     assertOnlyProblem(verify(new Implementation(Door.factory(), List.of())), "has no implementation mutant");
@@ -100,6 +102,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_the_length_of_a_witness_trace_differs_from_the_length_in_the_manifest()
       throws IOException {
     keepOneSpecMutant();
@@ -108,6 +111,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_a_spec_mutant_survives() {
     door.replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");
     Verdict verdict = verify();
@@ -146,6 +150,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void ci_reports_attribute_each_failure_to_its_test_case_and_source_line() throws IOException {
     keepOneSpecMutant();
     Verdict verdict = verify(new Implementation(Door.factory(Door.Flaw.STUCK), List.of(NO_FREE)));
@@ -175,6 +180,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_an_action_never_fires() throws IOException {
     keepOneSpecMutant();
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)", "Acquire(c) \\/ Release(c) \\/ Steal(c)")
@@ -189,6 +195,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_a_witness_file_is_outdated() throws IOException {
     keepOneSpecMutant();
     Path file = temp.resolve("traces/EachWasInside.itf.json");
@@ -197,6 +204,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_a_witness_file_is_missing() throws IOException {
     keepOneSpecMutant();
     Files.delete(temp.resolve("traces/EachWasInside.itf.json"));
@@ -204,6 +212,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void missing_witness_trace_files_are_reported_even_if_the_trace_directory_is_empty() throws IOException {
     keepOneSpecMutant();
     Files.delete(temp.resolve("traces/EachWasInside.itf.json"));
@@ -217,6 +226,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_a_checked_in_trace_file_matches_no_witness_in_the_manifest() throws IOException {
     keepOneSpecMutant();
     Files.copy(temp.resolve("traces/EachWasInside.itf.json"), temp.resolve("traces/Gone.itf.json"));
@@ -245,6 +255,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_run_with_unchanged_inputs_reuses_the_cached_results() throws IOException {
     clearCache();
     keepOneSpecMutant();
@@ -278,6 +289,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_the_spec_is_edited_during_the_run() throws IOException, InterruptedException {
     keepOneSpecMutant();
     Verdict verdict = new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)), (stage, jobs) -> {
@@ -315,6 +327,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_html_report_names_the_guard_that_the_implementation_lacks() throws IOException {
     keepOneSpecMutant();
     verify(new Implementation(Door.factory(Door.Flaw.NO_FREE), List.of(NO_HOLDER)))

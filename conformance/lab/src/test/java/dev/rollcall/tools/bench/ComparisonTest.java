@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ComparisonTest {
@@ -17,6 +18,7 @@ class ComparisonTest {
   }
 
   @Test
+  @Tag("slow")
   void the_compared_workloads_run_in_alternation_and_the_warm_up_round_is_not_measured() {
     List<String> progress = new ArrayList<>();
     List<Comparison.Row> rows =

@@ -56,6 +56,7 @@ class FailoverTest {
   }
 
   @Test
+  @Tag("slow")
   void the_same_seed_gives_the_same_failover_times() {
     MeasuredTimes first = Failover.virtual(options(5, 1, 20, 7)).run(round -> {});
     assertThat(Failover.virtual(options(5, 1, 20, 7)).run(round -> {})).isEqualTo(first);

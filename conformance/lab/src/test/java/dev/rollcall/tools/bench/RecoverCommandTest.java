@@ -8,6 +8,7 @@ import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ class RecoverCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void recovery_times_are_reported_per_configuration_with_their_bound_and_seed() throws IOException {
     CommandRun done = CommandRun.into(temp, "recover --histories 24 --nodes 3..5 --seed 5 --round-trip 0s");
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.VERIFIED);

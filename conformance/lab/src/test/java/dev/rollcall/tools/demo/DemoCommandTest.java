@@ -54,6 +54,7 @@ class DemoCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void if_a_necessary_guard_is_removed_the_demo_reports_a_violation_and_how_to_reproduce_it() {
     CommandRun run = demo("--without NodeJoin.first --seed 3");
     assertThat(run.exit()).isEqualTo(1);

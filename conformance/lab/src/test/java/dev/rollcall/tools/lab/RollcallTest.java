@@ -157,6 +157,7 @@ class RollcallTest {
   @ParameterizedTest
   @ValueSource(strings = {"explore Nowhere", "benchmark Nowhere", "explore --mutant Join.nothing",
       "benchmark LivenessQuick", "explore LivenessQuick"})
+  @Tag("slow")
   void the_explore_command_rejects_an_unknown_model_or_an_unknown_mutant_or_a_liveness_model(String line) {
     assertThat(execute((line + " --spec ../../tla").split(" "))).isEqualTo(2);
     assertThat(err).startsWith("error: ").doesNotContain("\tat ");

@@ -29,6 +29,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void the_summary_counts_the_injected_faults() {
     CommandRun run = simulate("--seeds 5");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);

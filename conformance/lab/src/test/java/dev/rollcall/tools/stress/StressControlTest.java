@@ -89,6 +89,7 @@ class StressControlTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void overlapping_callbacks_are_detected(boolean isOnSameThread) {
     StressMember process = start(1, LEASE);
     HostileCallbacks callbacks = new HostileCallbacks(cluster, process, ActorStyle.LISTENER);

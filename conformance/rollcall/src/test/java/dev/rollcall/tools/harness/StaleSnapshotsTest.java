@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -110,6 +111,7 @@ class StaleSnapshotsTest {
    * primary in the meantime.
    */
   @Test
+  @Tag("slow")
   void a_store_that_ignores_explicit_read_conflict_ranges_changes_the_explored_state_graph() {
     ExplorableSystem.Factory flawed = withStoreWrapper(new MembershipFactory(), store -> new InterceptedStore(store,
         begun -> new ForwardingTransaction(begun) {
@@ -144,6 +146,7 @@ class StaleSnapshotsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_divergence_names_the_key_whose_outdated_value_was_read() {
     ExplorableSystem.Factory flawed = withStoreWrapper(new MembershipFactory(), store -> new InterceptedStore(store,
         begun -> new ForwardingTransaction(begun) {

@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the validation of a cluster that ran with one vote, and was restarted with two. */
+@Tag("slow")
 class ChangedVotesTest {
   private static final String SPEC = "../../tla";
   private static final String NAMES_THE_VALUES = "The votes setting changed: the journal records the values 1 and 2.";

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the verification of locks detects mutants and invalid steps. */
@@ -21,6 +22,7 @@ class LockAdapterTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
 
   @Test
+  @Tag("slow")
   void the_lock_state_machine_conforms_to_its_specification_and_all_its_mutants_are_killed()
       throws IOException, InterruptedException {
     assertThat(CodeMutants.run(SPECS, "locks", LockImplementation.withMutants(), List.of(), 1, Progress.NONE))

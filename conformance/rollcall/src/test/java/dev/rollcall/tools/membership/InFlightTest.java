@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +72,7 @@ class InFlightTest {
       "membership, NodeLeaveComplete.in-flight, FailedMeansLeaseOver",
       "migration, HandOverActors.in-flight, RunsWherePlaced",
       "elections, DeactivateActor.leads-in-flight, RunsWherePlaced"})
+  @Tag("slow")
   void a_mutant_that_gives_up_nothing_before_its_commit_is_killed(String system, String name, String invariant)
       throws Exception {
     Implementation.Mutant mutant = Production.systems().of(system).mutants().stream()

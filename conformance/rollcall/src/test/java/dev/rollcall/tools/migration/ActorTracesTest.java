@@ -13,6 +13,7 @@ import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.CommittedTraces;
 import java.io.IOException;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replays the witnesses of actors on several stores. */
@@ -24,6 +25,7 @@ class ActorTracesTest {
   }
 
   @Test
+  @Tag("slow")
   void actor_traces_cover_every_action_with_the_same_results_on_the_embedded_and_an_external_store() throws Exception {
     ReplaySuite.Summary embedded = replay(new MigrationFactory());
     ReplaySuite.Summary other = replay(new MigrationFactory().on(MemoryStore::new));

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that Ownership.tla and the Java state machine have the same actions and variables. */
@@ -84,6 +85,7 @@ class OwnershipAdapterTest {
   }
 
   @Test
+  @Tag("slow")
   void a_mutant_is_generated_for_each_guard_of_a_transition_and_for_each_variable_that_it_changes() {
     List<String> names = OwnershipMutants.all().stream().map(Implementation.Mutant::name).toList();
 
@@ -102,6 +104,7 @@ class OwnershipAdapterTest {
   }
 
   @Test
+  @Tag("slow")
   void a_trace_with_an_invalid_constant_or_action_or_parameter_is_rejected() throws IOException {
     assertThatThrownBy(() -> start(Map.of())).isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("IsElection");

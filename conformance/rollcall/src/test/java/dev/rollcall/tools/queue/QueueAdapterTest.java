@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the verification of the wait queue detects mutants and invalid steps. */
@@ -22,6 +23,7 @@ class QueueAdapterTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
 
   @Test
+  @Tag("slow")
   void the_wait_queue_conforms_to_its_specification_and_all_its_mutants_are_killed()
       throws IOException, InterruptedException {
     assertThat(CodeMutants.run(SPECS, "queue", QueueImplementation.withMutants(), List.of(), 1, Progress.NONE))

@@ -23,6 +23,7 @@ import dev.rollcall.tools.membership.TwoNodes;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +47,7 @@ class OutageDetectorTest {
 
   @ParameterizedTest
   @MethodSource("faults")
+  @Tag("slow")
   void a_failure_of_the_database_in_any_transaction_is_an_outage_and_no_divergence(Fault fault) {
     AtomicLong last = new AtomicLong();
     assertThat(replay(new ScriptedStore(memory(), begun -> {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class DivergenceCauseTest {
   }
 
   @Test
+  @Tag("slow")
   void a_missing_guard_is_named_and_the_state_in_flight_is_not_blamed() throws IOException {
     assertThat(failure(TinyModel.write(temp.resolve("tla")), "explore", "Tiny", "--mutant", "ElectPrimary.vacant"))
         .contains("Broken guard: Vacant (ClusterMembership.tla, line ")

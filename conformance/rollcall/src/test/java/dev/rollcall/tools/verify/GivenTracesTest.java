@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class GivenTracesTest {
   }
 
   @Test
+  @Tag("slow")
   void a_path_of_a_dump_can_be_ignored() throws IOException {
     CommandRun run = CommandRun.into(folder, "replay --ignore viewNum[n1] --spec " + SPEC + " " + membershipDump());
 
@@ -75,6 +77,7 @@ class GivenTracesTest {
   }
 
   @Test
+  @Tag("slow")
   void a_step_that_the_given_model_disables_is_a_divergence_whose_command_names_that_model() throws IOException {
     Path module = Files.writeString(folder.resolve("Strict.tla"),
         "---- MODULE Strict ----\nEXTENDS MCClusterMembership\nNever(p) == FALSE /\\ UNCHANGED vars\n====\n");
@@ -88,6 +91,7 @@ class GivenTracesTest {
   }
 
   @Test
+  @Tag("slow")
   void a_dump_in_a_directory_is_named_as_skipped_unless_it_is_also_given() throws IOException {
     Path dump = membershipDump();
     Files.copy(Path.of("../traces/SecondNodeJoins.itf.json"), folder.resolve("old.itf.json"));
@@ -102,6 +106,7 @@ class GivenTracesTest {
   @ParameterizedTest
   @ValueSource(strings = {"replay --spec DIR/MCClusterMembership.tla --cfg DIR/Mine.cfg", "replay --spec DIR",
       "report --spec DIR"})
+  @Tag("slow")
   void a_configuration_that_the_manifest_does_not_list_is_no_obstacle(String command) throws IOException {
     Path copy = folder.resolve("tla");
     try (Stream<Path> files = Files.walk(SPEC)) {
@@ -146,6 +151,7 @@ class GivenTracesTest {
       replay ../traces --system members    | selects no trace; these are of
       report SHAPES.cfg --spec SHAPES.tla  | Shapes.cfg is not a trace
       """)
+  @Tag("slow")
   void options_that_do_not_fit_the_files_are_bad_input(String line, String message) {
     CommandRun run = CommandRun.into(folder, line.replace("SHAPES", SHAPES));
 

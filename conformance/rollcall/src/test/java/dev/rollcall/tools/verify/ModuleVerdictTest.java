@@ -6,11 +6,13 @@ import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@code verify --spec FILE.tla} does not overstate what it has checked. */
+@Tag("slow")
 class ModuleVerdictTest {
   @TempDir
   private Path temp;

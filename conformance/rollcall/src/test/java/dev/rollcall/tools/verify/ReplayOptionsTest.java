@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ class ReplayOptionsTest {
       0 | --action-from count.last --ignore count.mail --ignore spare    | 0 | warning: no trace has
       0 | --ignore count.last --ignore count.mail                        | 2 | give that to --action-from.
       """)
+  @Tag("slow")
   void an_option_names_a_path_and_never_causes_a_divergence(int b, String options, int exit, String text)
       throws IOException {
     CommandRun run = replay(trace(b), options);

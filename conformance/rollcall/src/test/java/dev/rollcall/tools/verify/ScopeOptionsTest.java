@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ class ScopeOptionsTest {
       "--quick ThreeNodes, ThreeNodes is not in the quick set; leave out --quick",
       "Full, Full is not in the standard set; verify it with --full",
       "--deep locks, leave out --deep"})
+  @Tag("slow")
   void a_name_that_selects_nothing_is_refused_and_the_last_verdict_stays(String arguments, String message)
       throws IOException {
     Path verdict = Files.writeString(out.resolve("verdict.json"), "earlier");

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +132,7 @@ class CoversTest {
           <- Pair            ; <- Flags                 ; takes Range to be an element of (Int \\X Int)
           <- Pair            ; = 1                      ; takes Range to be an element of (Int \\X Int), but it is 1
           """)
+  @Tag("slow")
   void a_proof_does_not_apply_to_a_model_with_a_different_definition_or_constant_type(String old, String forged,
       String reason)
       throws IOException {

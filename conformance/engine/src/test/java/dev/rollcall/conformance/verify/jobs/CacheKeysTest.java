@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,7 @@ class CacheKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void deleting_any_character_of_the_code_or_of_its_indentation_changes_every_key() {
     String code = "A == /\\ \\/ x = \"(* a *)\"\n        \\/ y = \"\\\\* b\"\n     /\\ z > 10";
     door.with("Bell.tla", "---- MODULE Bell ----", code, "====");

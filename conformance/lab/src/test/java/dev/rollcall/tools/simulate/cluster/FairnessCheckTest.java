@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -146,6 +147,7 @@ class FairnessCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void every_target_of_a_larger_cluster_gets_its_turn() {
     assertOmissionIsFound("MarkNodeFailed", schedule(10, at(5, ScheduledAction.NODE_CRASH, "n9")));
   }

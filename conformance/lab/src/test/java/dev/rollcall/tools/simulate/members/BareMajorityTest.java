@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a member recovers from a fault when only a bare majority of the cluster is still alive. */
+@Tag("slow")
 class BareMajorityTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 

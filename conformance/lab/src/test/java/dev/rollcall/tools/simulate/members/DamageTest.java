@@ -32,6 +32,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -178,6 +179,7 @@ class DamageTest {
 
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("ofTheCluster")
+  @Tag("slow")
   void members_unrelated_to_a_damaged_key_keep_their_leases_and_actors(
       String name, int unharmed, BiFunction<Keys, ActorHost, Bytes> of, Corruption harm) {
     int baseline = begunInAMinute();
@@ -250,6 +252,7 @@ class DamageTest {
 
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("ofActors")
+  @Tag("slow")
   void the_actors_of_a_crashed_member_are_migrated_unless_their_own_stored_data_is_damaged(
       String name, int moving, BiFunction<Keys, ActorHost, Bytes> of, Corruption harm) {
     int baseline = begunInAMinute();
@@ -332,6 +335,7 @@ class DamageTest {
 
   @ParameterizedTest(name = "{0} {3}")
   @MethodSource("readByAJoin")
+  @Tag("slow")
   void a_join_that_reads_a_damaged_key_fails_with_an_error_naming_the_key_and_leaves_no_node_record(
       String name, int ignored, BiFunction<Keys, ActorHost, Bytes> of, Corruption harm) {
     Bytes key = of.apply(fleet.keys(), process(3));

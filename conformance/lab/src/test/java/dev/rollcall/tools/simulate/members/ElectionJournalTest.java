@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Validates the journal of elections against the specification while nodes crash, restart, leave and resign. */
+@Tag("slow")
 class ElectionJournalTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final List<String> ELECTIONS = List.of("cleanup", "mails", "reports");

@@ -60,6 +60,7 @@ class FlappingTest {
   }
 
   @Test
+  @Tag("slow")
   void rejoin_backoff_is_reset_after_a_stable_period() {
     Fleet fleet = cluster(MemberSettings.of(MembershipConfig.DEFAULT));
     FleetMember flapping = nonPrimary(fleet);

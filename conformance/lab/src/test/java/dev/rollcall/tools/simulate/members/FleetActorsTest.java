@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests actor placement and migration in a simulated cluster. */
@@ -81,6 +82,7 @@ class FleetActorsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_new_primary_completes_the_migration_that_its_crashed_predecessor_began() {
     fleet.add().start();
     fleet.add().start();

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests joins, failover and partitions in a simulated cluster. */
@@ -115,6 +116,7 @@ class FleetTest {
   }
 
   @Test
+  @Tag("slow")
   void a_cut_link_between_the_primary_and_one_other_member_causes_no_failover_and_no_eviction() {
     List<FleetMember> members = started(3);
     fleet.time().pass(MINUTE);

@@ -13,9 +13,11 @@ import dev.rollcall.tools.simulate.cluster.Fleet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that jitter prevents a thundering herd after events that affect all members at once. */
+@Tag("slow")
 class HerdTest {
   private static final int MEMBERS = 100;
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;

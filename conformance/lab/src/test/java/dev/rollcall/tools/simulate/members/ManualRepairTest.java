@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -115,6 +116,7 @@ class ManualRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void the_damaged_heartbeat_of_a_live_node_can_be_repaired() {
     damage(keys.heartbeat(AT_N2.node()), JUNK);
     put(keys.heartbeat(AT_N2.node()), heartbeat());
@@ -123,6 +125,7 @@ class ManualRepairTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void the_damaged_or_missing_heartbeat_of_a_dead_node_can_be_repaired(boolean isMissing) {
     n(2).crash();
     damage(keys.heartbeat(AT_N2.node()), isMissing ? null : JUNK);
@@ -136,6 +139,7 @@ class ManualRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void a_damaged_primary_record_can_be_repaired() {
     damage(keys.primary(), new PrimaryRecord(-1, Optional.empty()).encode());
     repairOffline(keys.primary(), new PrimaryRecord(UNUSED, Optional.empty()).encode());
@@ -150,6 +154,7 @@ class ManualRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void a_damaged_view_number_can_be_repaired() {
     damage(keys.viewNumber(), number(-1));
     repairOffline(keys.viewNumber(), number(UNUSED));
@@ -157,6 +162,7 @@ class ManualRepairTest {
 
   @ParameterizedTest
   @ValueSource(longs = {-1, 1})
+  @Tag("slow")
   void a_damaged_incarnation_counter_can_be_repaired(long damaged) {
     put(keys.incarnation(), number(damaged));
     assertThat(world.run("doctor", "--cluster", Fleet.CLUSTER).exit()).isEqualTo(1);
@@ -176,6 +182,7 @@ class ManualRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void a_missing_format_version_is_restored_by_the_next_join() {
     damage(keys.format(), null);
     fleet.add().start();
@@ -183,6 +190,7 @@ class ManualRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void a_damaged_placement_can_be_repaired() {
     damage(keys.actors().placement(CART), JUNK);
     n(2).crash();
@@ -196,6 +204,7 @@ class ManualRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void a_missing_entry_in_the_actor_index_can_be_repaired() {
     damage(keys.actors().placed(AT_N2, CART), null);
     put(keys.actors().placed(AT_N2, CART), Bytes.EMPTY);
@@ -204,6 +213,7 @@ class ManualRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void a_wrong_actor_count_can_be_repaired_by_restarting_its_host() {
     damage(keys.actors().host(AT_N2), Bytes.littleEndian(5));
     n(2).crash();
@@ -214,6 +224,7 @@ class ManualRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void a_missing_actor_count_can_be_repaired_after_its_host_has_died() {
     n(2).crash();
     damage(keys.actors().host(AT_N2), null);

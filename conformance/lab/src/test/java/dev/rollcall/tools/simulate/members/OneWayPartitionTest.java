@@ -69,6 +69,7 @@ class OneWayPartitionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 9})
+  @Tag("slow")
   void a_primary_is_replaced_within_three_polls_if_all_its_outgoing_connections_fail(int count) {
     assertReplacedWithoutOutgoing(count);
   }
@@ -90,6 +91,7 @@ class OneWayPartitionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 9})
+  @Tag("slow")
   void a_primary_keeps_its_role_while_a_majority_can_connect_to_it(int count) {
     assertKeptWithMajority(count);
   }
@@ -109,6 +111,7 @@ class OneWayPartitionTest {
   }
 
   @Test
+  @Tag("slow")
   void an_unreachable_ordinary_member_causes_no_eviction_and_no_failover() {
     FleetMember primary = started(9);
     FleetMember member = others(primary).get(3);

@@ -13,10 +13,12 @@ import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.Fleets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests progress when some nodes are dead and the primary is partitioned from some of the survivors. */
+@Tag("slow")
 class PartitionedPrimaryTest {
   private static final int NODES = 9;
   private static final int DEAD = 3;

@@ -12,10 +12,12 @@ import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.Fleets;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests recovery after all nodes lose power at once and only some of them restart. */
+@Tag("slow")
 class PowerCycleTest {
   private static final Duration OFF = Duration.ofSeconds(5);
 

@@ -10,6 +10,7 @@ import dev.rollcall.tools.simulate.cluster.Fleets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what {@code docs/elections-and-locks.md} says about replacing all pods, one at a time. */
@@ -52,6 +53,7 @@ class RollingReplacementTest {
   }
 
   @Test
+  @Tag("slow")
   void replacing_the_leader_last_moves_the_job_once() {
     assertThat(List.of(moves(true, 1, 2, 3, 4, 0), moves(false, 1, 2, 3, 4, 0), moves(false, 4, 3, 2, 1, 0)))
         .containsOnly(1);

@@ -158,6 +158,7 @@ class RoundTripsTest {
   }
 
   @Test
+  @Tag("slow")
   void placing_ten_thousand_actors_takes_at_most_a_thousand_transactions() throws IOException {
     start(10);
     long before = transactions();
@@ -276,6 +277,7 @@ class RoundTripsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void a_member_takes_over_an_election_promptly_even_while_it_is_releasing_many_locks(boolean hasJournal) {
     if (hasJournal) {
       fleet.keepJournal();

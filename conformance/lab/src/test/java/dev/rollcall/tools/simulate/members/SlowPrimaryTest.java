@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -77,6 +78,7 @@ class SlowPrimaryTest {
 
   @ParameterizedTest(name = "{0} members, {1} ms")
   @MethodSource("allLatencies")
+  @Tag("slow")
   void actors_of_a_dead_node_run_again_if_only_the_link_of_the_primary_is_slow(int members, int millis) {
     start(members);
     MeasuredHost primary = hosts.get(0);
@@ -89,6 +91,7 @@ class SlowPrimaryTest {
 
   @ParameterizedTest(name = "{0} members, {1} ms")
   @MethodSource("survivableLatencies")
+  @Tag("slow")
   void work_progresses_and_the_primary_changes_only_when_it_dies_if_all_links_are_slow(int members, int millis) {
     start(members);
     fleet.latency(new Latency(Duration.ofMillis(millis), Duration.ZERO));

@@ -12,6 +12,7 @@ import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.Fleets;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,6 +42,7 @@ class StaggeredReconnectTest {
   @ParameterizedTest(name = "{0} s ahead, node {1}, probes {2}")
   @CsvSource({
       "40, 5, true", "120, 5, true", "40, 5, false", "120, 5, false", "40, 1, true", "120, 1, true", "40, 1, false"})
+  @Tag("slow")
   void the_first_node_to_reconnect_after_a_store_outage_becomes_primary_and_runs_all_actors(int ahead, int first,
       boolean probing) {
     Fleet fleet = loseTheStore(probing, 1);
@@ -64,6 +66,7 @@ class StaggeredReconnectTest {
 
   @ParameterizedTest(name = "{0} s ahead, probes {1}")
   @CsvSource({"40, true", "120, true", "40, false", "120, false"})
+  @Tag("slow")
   void the_first_node_to_reconnect_cannot_become_primary_alone_if_two_failure_votes_are_required(int ahead,
       boolean probing) {
     Fleet fleet = loseTheStore(probing, 2);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,7 @@ class ThrottledStoreTest {
   }
 
   @Test
+  @Tag("slow")
   void no_new_lock_campaign_or_placement_commits_while_the_store_is_full() {
     fleet.latency(FULL);
     List<CompletableFuture<ClusterLock.Held>> locks = askForNewWork(second, 10);
@@ -106,6 +108,7 @@ class ThrottledStoreTest {
   }
 
   @Test
+  @Tag("slow")
   void a_required_actor_is_placed_again_although_a_read_version_takes_longer_than_a_lease() {
     hosts.addAll(MeasuredHost.join(fleet, 1, builder -> builder.requiredActors(List.of(SHARD))));
     fleet.latency(new Latency(ROUND_TRIP, LEASE.multipliedBy(2)));
@@ -132,6 +135,7 @@ class ThrottledStoreTest {
 
   @ParameterizedTest
   @ValueSource(ints = {900, 4000, 3_600_000})
+  @Tag("slow")
   void health_names_the_throttling_while_it_lasts_and_reports_no_issue(int millis) {
     fleet.latency(new Latency(ROUND_TRIP, Duration.ofMillis(millis)));
     fleet.time().pass(LEASE.multipliedBy(2)); // The first poll to meet the throttling makes a heartbeat late.

@@ -102,6 +102,7 @@ class UnhealthyHostsTest {
 
   @ParameterizedTest
   @CsvSource({"1, 20", "2, 40"})
+  @Tag("slow")
   void hosts_whose_workers_all_die_now_and_then_keep_their_share(long seed, int meanLeasesOfLife) {
     assertShareIsKept(seed, meanLeasesOfLife);
   }

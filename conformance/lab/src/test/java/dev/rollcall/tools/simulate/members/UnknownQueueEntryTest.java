@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests entering a lock's queue with a commit whose outcome is unknown. */
+@Tag("slow")
 class UnknownQueueEntryTest {
   /** A transaction reads only the first entries of a lock's queue. With this many members, it misses the last one. */
   private static final int MEMBERS = 18;

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FleetApplicationsTest {
@@ -44,6 +45,7 @@ class FleetApplicationsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_run_with_faulty_callbacks_satisfies_all_properties_and_is_repeatable() {
     Entry[] entries = {at(5, ScheduledAction.SLOW_CALLBACKS, Duration.ofSeconds(2)),
         at(5, ScheduledAction.FAIL_CALLBACKS, 0.3), at(5, ScheduledAction.REENTER_CALLBACKS, 0.5),
@@ -94,6 +96,7 @@ class FleetApplicationsTest {
   }
 
   @Test
+  @Tag("slow")
   void the_simulation_detects_actor_workers_that_keep_running_after_the_lease_expires() {
     MemberBuild likeListener = Builds.withEnvironment(all -> all.code().actorFactory().map(factory -> {
       MemberEnvironment withListener = Environments.withCode(all,

@@ -122,6 +122,7 @@ class LostCommitsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
+  @Tag("slow")
   void the_cluster_converges_after_a_loss_among_other_faults(long seed) {
     assertConvergence(seed);
   }

@@ -28,6 +28,7 @@ import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -67,6 +68,7 @@ class MisbehavingWorkersTest {
   }
 
   @Test
+  @Tag("slow")
   void an_actor_whose_start_hangs_may_start_on_another_host_only_after_the_start_timeout() {
     MemberBuild impatient = Builds.withEnvironment(all -> Environments.withOptions(all,
         options -> options.withStartTimeout(options.startTimeout().map(timeout -> timeout.dividedBy(2)))));
@@ -75,6 +77,7 @@ class MisbehavingWorkersTest {
   }
 
   @Test
+  @Tag("slow")
   void the_simulation_detects_an_actor_worker_that_fails_but_is_never_closed() {
     assertThat(violated(MemberActions.STANDARD, FAIL)).isEmpty();
     assertThat(violated(withWorkers(worker -> reason -> worker.close(reason)), FAIL)).contains("FailedWorkersClose");
@@ -99,6 +102,7 @@ class MisbehavingWorkersTest {
   }
 
   @Test
+  @Tag("slow")
   void the_simulation_detects_a_worker_that_opens_while_its_member_is_leaving() {
     MemberBuild leaving = Builds.answering("health", real -> none -> {
       MemberHealth health = real.api().health();
@@ -109,12 +113,14 @@ class MisbehavingWorkersTest {
   }
 
   @Test
+  @Tag("slow")
   void the_simulation_detects_a_handover_that_is_reported_to_the_worker_as_a_loss_of_ownership() {
     assertThat(violated(withWorkers(worker -> reason -> worker.close(CloseReason.LOST)), LEAVE))
         .containsOnly("CloseReasonIsTrue");
   }
 
   @Test
+  @Tag("slow")
   void the_simulation_detects_a_callback_that_is_invoked_with_the_thread_interrupt_flag_already_set() {
     MemberBuild interrupting = withWorkers(worker -> reason -> {
       Thread.currentThread().interrupt();
@@ -137,12 +143,14 @@ class MisbehavingWorkersTest {
   }
 
   @Test
+  @Tag("slow")
   void the_simulation_detects_a_lock_request_that_is_wrongly_refused_during_worker_shutdown() {
     assertThat(violated(Builds.acquiring(lock -> CompletableFuture.failedFuture(new IllegalStateException())), LEAVE))
         .containsOnly("LocksFollowLifecycle");
   }
 
   @Test
+  @Tag("slow")
   void the_simulation_detects_a_draining_member_that_leaves_a_lock_request_pending_instead_of_refusing_it() {
     assertThat(violated(Builds.acquiring(lock -> new CompletableFuture<>()), LEAVE))
         .containsOnly("LocksFollowLifecycle");

@@ -96,6 +96,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void a_scheduled_fault_that_is_impossible_in_the_current_state_is_skipped_and_counted_as_such() {
     SimulationResult result = run(schedule(at(60, ScheduledAction.NODE_RESUME, null), at(70, ScheduledAction.NODE_CRASH,
         null, N1), at(80, ScheduledAction.NODE_CRASH, null, N1)));
@@ -154,6 +155,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void a_paused_process_learns_that_a_new_process_of_its_node_has_superseded_it() {
     SimulationResult result = run(schedule(at(60, ScheduledAction.NODE_PAUSE, 2, N1),
         at(65, ScheduledAction.NODE_START_ELSEWHERE, null, N1), at(120, ScheduledAction.NODE_RESUME, null, N1)));
@@ -163,6 +165,7 @@ class SimulationTest {
 
   /** Leases assume that clock drift stays within {@code maxDrift}, whereas fences depend only on the store. */
   @Test
+  @Tag("slow")
   void excessive_clock_drift_causes_two_primaries_but_fences_reject_the_stale_writes() {
     Schedule beyond = schedule(at(60, ScheduledAction.DRIFT_CLOCK, -0.9, N1),
         at(61, ScheduledAction.CUT_STORE, null, N1), at(90, ScheduledAction.HEAL_STORE, null, N1));
@@ -174,6 +177,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void the_journal_of_a_run_can_be_read_from_its_store() {
     Simulation simulation = new Simulation(GENERATOR.generate(1), MemberActions.STANDARD, false);
     simulation.keepJournal();

@@ -13,6 +13,7 @@ import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,7 @@ class SlowStoreTest {
    */
   @ParameterizedTest
   @CsvSource({"10, 30000", "10, 30600", "10, 31200", "10, 31800", "30, 30000"})
+  @Tag("slow")
   void members_keep_their_leases_while_read_version_requests_hang(int leaseSeconds, long fromMillis) {
     MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofSeconds(leaseSeconds)).build();
     Latency fast = new Latency(Duration.ofMillis(2), Duration.ZERO);
