@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -27,6 +28,7 @@ public final class MembershipRequests {
   private final LongSupplier incarnation;
   private final BooleanSupplier hasLease;
   private final AtomicInteger joins = new AtomicInteger();
+  private volatile Predicate<Throwable> isOfStore = failure -> false;
 
   /**
    * @param isExact whether the process is simulated, so that the suppliers do not ask the member
@@ -42,20 +44,25 @@ public final class MembershipRequests {
     this.hasLease = hasLease;
   }
 
+  /** Allows a join to be abandoned with what the store has thrown outside its contract. */
+  public void storeMayThrow(Predicate<Throwable> isItsFailure) {
+    isOfStore = isItsFailure;
+  }
+
   public CompletableFuture<MembershipView> join(Supplier<CompletableFuture<MembershipView>> call) {
     joins.incrementAndGet();
-    return record("join()", call, IllegalStateException.class,
+    return record("join()", call, isOfStore.or(IllegalStateException.class::isInstance),
         (view, before, after) -> new Event.JoinSucceeded(source, view, before, after));
   }
 
   public CompletableFuture<Void> leave(Supplier<CompletableFuture<Void>> call) {
     int joinsBefore = joins.get();
-    return record("leave()", call, CancellationException.class,
+    return record("leave()", call, CancellationException.class::isInstance,
         (none, before, after) -> new Event.LeaveSucceeded(source, joins.get() > joinsBefore, before, after));
   }
 
   public CompletableFuture<Void> resign(Supplier<CompletableFuture<Void>> call) {
-    return record("resign()", call, CancellationException.class,
+    return record("resign()", call, CancellationException.class::isInstance,
         (none, before, after) -> new Event.ResignSucceeded(source, before, after));
   }
 
@@ -64,7 +71,7 @@ public final class MembershipRequests {
   }
 
   private <T> CompletableFuture<T> record(
-      String method, Supplier<CompletableFuture<T>> call, Class<? extends Exception> documented, Success<T> success) {
+      String method, Supplier<CompletableFuture<T>> call, Predicate<Throwable> isAllowed, Success<T> success) {
     Optional<NodeSample> before = sample();
     CompletableFuture<T> future = call.get();
     future.whenComplete((result, failure) -> {
@@ -72,7 +79,7 @@ public final class MembershipRequests {
         before.flatMap(first -> sample().map(last -> success.of(result, first, last))).ifPresent(history::record);
       } else {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        history.require(documented.isInstance(cause), Guarantee.FUTURES_TELL_THE_TRUTH,
+        history.require(isAllowed.test(cause), Guarantee.FUTURES_TELL_THE_TRUTH,
             () -> source + "'s " + method + " fails with the undocumented " + cause);
       }
     });

@@ -20,10 +20,13 @@ import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemorySnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -50,6 +53,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   private final List<Semaphore> stopped = new ArrayList<>();
   /** Commits that are still in flight after their outcome was reported as unknown. */
   private final List<Transaction> late = new ArrayList<>();
+  private final Set<Throwable> unexpected = new HashSet<>();
   /** The wrapper that adds latency, or null until the link first has latency. */
   private DelayedStore delayed;
   private MemorySnapshot atWakeUp;
@@ -57,7 +61,6 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   private long transactions;
   private long waitedNanos;
   private boolean committingLate;
-  private boolean hasThrown;
   private boolean ended;
 
   /** The store's contents just before and just after a commit. */
@@ -154,9 +157,9 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     return Duration.ofNanos(waitedNanos);
   }
 
-  /** Returns whether a call has ever thrown outside the store's contract. */
-  boolean hasThrown() {
-    return hasThrown;
+  /** Returns what calls have thrown outside the store's contract. */
+  Set<Throwable> unexpected() {
+    return Collections.unmodifiableSet(unexpected);
   }
 
   public FaultyWatches watches() {
@@ -264,7 +267,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   private void mayThrow(ThrowPoint point) {
     Throwing throwing = faults.throwing;
     if (throwing != null && throwing.point == point && random.nextDouble() < throwing.rate) {
-      hasThrown = true;
+      unexpected.add(throwing.thrown);
       if (throwing.thrown instanceof Error error) {
         throw error;
       }

@@ -90,7 +90,8 @@ public final class SimulatedProcess {
         new CommittedLease(fleet.keys(), member.node(), config.leaseDuration(), member.clock()::nanos, member.clock());
     // After an unexpected exception, a primary gives up its role without the store, as it does after an expiry.
     this.requests = new MembershipRequests(fleet.history(), member.node(), true, lease::incarnation,
-        () -> lease.isUnbroken() && !store.hasThrown());
+        () -> lease.isUnbroken() && store.unexpected().isEmpty());
+    requests.storeMayThrow(store.unexpected()::contains);
     this.threads = new SimulatedThreads(this, fleet.time(), member.clock());
     this.loop = newLoop(() -> fleet.applications().ifPresent(all -> all.closed(this)));
     this.timer = newLoop(() -> {});
