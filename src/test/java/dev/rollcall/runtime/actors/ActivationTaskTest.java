@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -97,6 +98,7 @@ class ActivationTaskTest {
   }
 
   @Test
+  @Tag("slow")
   void several_batches_of_actors_from_a_leaving_member_are_activated_within_two_polls() {
     ActorId[] actors = manyActors();
     activateOnN1AndLeave(actors);
@@ -109,6 +111,7 @@ class ActivationTaskTest {
   }
 
   @Test
+  @Tag("slow")
   void an_actor_that_arrives_during_a_full_activation_batch_starts_before_the_next_periodic_poll() {
     List<ActorId> batch = IntStream.range(0, ActivationTask.BATCH).mapToObj(i -> ActorId.of("b" + i)).toList();
     Stream.concat(Stream.of(A), batch.stream()).forEach(actor -> n1.driver().actors().activate(actor).join());
@@ -119,6 +122,7 @@ class ActivationTaskTest {
   }
 
   @Test
+  @Tag("slow")
   void a_member_finds_the_actors_moved_to_it_by_periodic_polling_if_store_watches_never_fire() {
     link.watches(watch -> new CompletableFuture<>());
     ManualMember.advance(REFRESH, n1, n2);

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ActorReleaseTest {
@@ -245,6 +246,7 @@ class ActorReleaseTest {
   }
 
   @Test
+  @Tag("slow")
   void rebalancing_loses_no_actor_if_stopping_a_batch_exceeds_the_drain_timeout() {
     Queue<Runnable> work = new ArrayDeque<>();
     ManualMember n3 = new ManualMember("n3", store, Runnable::run, work::add, Runnable::run, new LeastLoaded());

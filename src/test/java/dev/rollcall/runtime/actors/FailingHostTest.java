@@ -92,6 +92,7 @@ class FailingHostTest {
   }
 
   @Test
+  @Tag("slow")
   void a_host_loses_actors_that_hang_on_startup_and_then_gets_only_occasional_trial_actors() {
     ManualMember hung = startWithSlowHost(new ArrayDeque<>());
 
@@ -222,6 +223,7 @@ class FailingHostTest {
   }
 
   @Test
+  @Tag("slow")
   void a_host_excluded_for_start_failures_receives_all_actors_if_no_other_host_remains() {
     ManualMember broken = startWithEjectedHost();
     healthy.forEach(cluster::leave);
@@ -235,6 +237,7 @@ class FailingHostTest {
   }
 
   @Test
+  @Tag("slow")
   void actors_in_restart_backoff_start_as_soon_as_another_host_joins() {
     ManualMember broken = cluster.joinBroken("n1");
     place(broken, "shard", 20);

@@ -82,6 +82,7 @@ class FailureCausesTest {
   }
 
   @Test
+  @Tag("slow")
   void the_primary_names_the_exception_of_a_worker_that_fails_after_its_start() {
     factory = (actor, fence) -> new ActorWorker() {
       @Override
@@ -118,6 +119,7 @@ class FailureCausesTest {
   }
 
   @Test
+  @Tag("slow")
   void a_primary_that_hosts_no_actors_names_the_host_whose_log_has_each_actor() {
     ManualMember n1 = cluster.join("n1", Hosting.NONE);
     host("n2");

@@ -32,6 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -155,6 +156,7 @@ class WaitingOpensTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"allOf", "locate", "place", "activate"})
+  @Tag("slow")
   void a_worker_that_opens_wait_for_indirectly_opens_after_a_lease_and_before_other_requested_ones(String way) {
     Host host = new Host();
     host.queue(ACCOUNTS, List.of(RATES));
@@ -291,6 +293,7 @@ class WaitingOpensTest {
   }
 
   @Test
+  @Tag("slow")
   void stalls_double_the_extra_threads_up_to_half_of_the_quota() {
     Host host = new Host();
     host.ofAccounts = account -> CompletableFuture.allOf(host.actors.locate(RATES), loaded).join();
@@ -307,6 +310,7 @@ class WaitingOpensTest {
   }
 
   @Test
+  @Tag("slow")
   void an_open_that_needs_many_slow_workers_lends_its_place_to_one_at_a_time() {
     Host host = new Host();
     List<ActorId> parts = ids("part", ACCOUNTS);
@@ -362,6 +366,7 @@ class WaitingOpensTest {
   }
 
   @Test
+  @Tag("slow")
   void health_names_the_actor_that_a_longer_chain_leaves_without_a_thread() {
     Host host = hostOfChain(EXTRA + 1);
 

@@ -135,6 +135,7 @@ class HeartbeatWatchTest {
   }
 
   @Test
+  @Tag("slow")
   void a_member_keeps_monitoring_only_a_few_nodes_when_nodes_die_one_at_a_time() {
     joinWithDeadNodes(0);
     passSeconds(40);
@@ -172,6 +173,7 @@ class HeartbeatWatchTest {
   }
 
   @Test
+  @Tag("slow")
   void rapid_polls_after_conflicts_do_not_make_live_nodes_look_silent() {
     joinWithDeadNodes(0);
     passSeconds(40);
@@ -189,6 +191,7 @@ class HeartbeatWatchTest {
 
   @ParameterizedTest
   @CsvSource({"4,64", "3,4"})
+  @Tag("slow")
   void the_required_number_of_failure_votes_decides_whether_a_single_death_extends_monitoring(
       int votes, int watched) {
     member = new ManualMember("m", store, ManualMember.CONFIG.withVotes(votes));
@@ -211,6 +214,7 @@ class HeartbeatWatchTest {
 
   /** A node that does not answer probes may have died while no member was monitoring its heartbeats. */
   @Test
+  @Tag("slow")
   void a_candidate_for_primary_starts_monitoring_more_nodes_without_waiting_for_answers_to_its_probes() {
     SwitchedProbes probes = new SwitchedProbes();
     probes.reportOnlyProbedPeers();

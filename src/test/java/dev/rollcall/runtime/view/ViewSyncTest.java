@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how soon a member sees a change of the view or the primary, and which callbacks it invokes. */
@@ -110,6 +111,7 @@ class ViewSyncTest {
   }
 
   @Test
+  @Tag("slow")
   void without_watches_a_member_sees_a_new_view_by_the_next_refresh_and_a_new_primary_by_the_next_poll() {
     // The test later cuts this member's probes. Without a quorum it cannot campaign, which would reveal the new
     // primary.

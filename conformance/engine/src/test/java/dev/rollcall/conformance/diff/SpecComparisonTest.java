@@ -78,6 +78,7 @@ class SpecComparisonTest {
   }
 
   @Test
+  @Tag("slow")
   void changing_the_effect_of_an_action_is_reported_as_one_removed_and_one_added_transition() throws IOException {
     after.replacing("Door.tla", "[uses EXCEPT ![c] = @ + 1]", "[uses EXCEPT ![c] = @ + 2]");
     assertThat(compare().steps()).extracting(SpecDiff.StepChange::allowed, step -> step.changes().get(1))
@@ -115,6 +116,7 @@ class SpecComparisonTest {
   }
 
   @Test
+  @Tag("slow")
   void a_tlc_configuration_that_now_extends_a_base_counts_as_changed_only_if_its_constants_differ() throws IOException {
     Files.move(after.file("Small.cfg"), after.file("Base.cfg"));
     Files.createDirectory(after.file("configs"));
@@ -196,6 +198,7 @@ class SpecComparisonTest {
   }
 
   @Test
+  @Tag("slow")
   void the_report_of_actions_that_never_fire_includes_unused_actions_but_not_properties() throws IOException {
     after.replacing("Door.tla", "Next == ", kick("TRUE") + "Forgotten == holder' = {} /\\ UNCHANGED uses\n"
         + "Grows == uses' # uses\nLive == []<><<Grows>>_vars\nNext == (\\E c \\in {} : Kick(c)) \\/ ")
@@ -231,6 +234,7 @@ class SpecComparisonTest {
   }
 
   @Test
+  @Tag("slow")
   void versions_with_different_fairness_are_not_called_equal_even_if_no_property_depends_on_it() throws IOException {
     before.replacing("Door.tla", "[][Next]_vars", "[][Next]_vars /\\ WF_vars(Next)");
     assertThat(compare().text()).contains("  claim: dropped fairness WF_vars(Next)\n", "1 could not be compared");

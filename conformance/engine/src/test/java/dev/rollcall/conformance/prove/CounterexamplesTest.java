@@ -69,6 +69,7 @@ class CounterexamplesTest {
   }
 
   @Test
+  @Tag("slow")
   void tlc_checks_a_counterexample_using_the_z3_values_of_operator_constants_and_overridden_constants()
       throws IOException {
     gap(Verdict.CONFIRMED, """
@@ -115,6 +116,7 @@ class CounterexamplesTest {
   }
 
   @Test
+  @Tag("slow")
   void a_counterexample_is_spurious_if_it_violates_an_invariant_that_only_tlc_checks() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, DOUBLE + """
         VARIABLES x, y
@@ -141,6 +143,7 @@ class CounterexamplesTest {
   }
 
   @Test
+  @Tag("slow")
   void a_counterexample_that_violates_an_untranslatable_initial_predicate_is_spurious() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, DOUBLE + """
         VARIABLE x
@@ -152,6 +155,7 @@ class CounterexamplesTest {
   }
 
   @Test
+  @Tag("slow")
   void a_counterexample_is_spurious_if_it_gives_two_different_values_to_the_same_choose_expression()
       throws IOException {
     assertThat(gap(Verdict.SPURIOUS, """
@@ -223,6 +227,7 @@ class CounterexamplesTest {
   }
 
   @Test
+  @Tag("slow")
   void a_counterexample_read_from_z3_includes_the_large_integers_in_its_sets_and_functions() throws IOException {
     Gap gap = gap(Verdict.CONFIRMED, """
         CONSTANT N

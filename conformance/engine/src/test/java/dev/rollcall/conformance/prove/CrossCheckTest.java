@@ -71,6 +71,7 @@ class CrossCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void initial_states_count_towards_the_transition_limit_of_the_tlc_cross_check() throws IOException {
     CrossCheck check = CrossChecker.run(run("Init == x \\in 0..999999\nNext == x' = x\nSafe == x < 200", SAFE), 100);
     assertThat(check.result()).isEqualTo(Result.BOUNDED);

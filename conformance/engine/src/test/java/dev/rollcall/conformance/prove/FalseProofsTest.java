@@ -91,6 +91,7 @@ class FalseProofsTest {
   }
 
   @Test
+  @Tag("slow")
   void nested_bound_variables_and_name_clashes_do_not_make_the_prover_lose_set_elements() throws IOException {
     assertThat(actions(prove("""
         EXTENDS Integers

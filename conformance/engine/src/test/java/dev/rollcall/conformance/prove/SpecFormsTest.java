@@ -39,6 +39,7 @@ class SpecFormsTest {
   }
 
   @Test
+  @Tag("slow")
   void leader_uniqueness_is_proved_only_with_a_strict_majority() throws IOException {
     String election = """
         ASSUME IsFiniteSet(Nodes)
@@ -60,6 +61,7 @@ class SpecFormsTest {
   }
 
   @Test
+  @Tag("slow")
   void temporal_properties_with_quantifiers_or_arguments_are_checked_for_each_step() throws IOException {
     assertThat(proved("""
         VARIABLE clock
@@ -135,6 +137,7 @@ class SpecFormsTest {
   }
 
   @Test
+  @Tag("slow")
   void inferred_types_propagate_through_a_chain_of_variables() throws IOException {
     assertThat(proved("""
         VARIABLES x, y, z

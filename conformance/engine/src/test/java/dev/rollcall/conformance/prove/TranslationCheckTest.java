@@ -84,6 +84,7 @@ class TranslationCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void the_translation_check_does_not_count_an_undecided_sample_as_checked() {
     assertThat(check(MODULE, Value.of(40), Value.of(0))).isEqualTo(new Translation(2, 0, ""));
     assertThat(check(MODULE, Value.of(40), new Value.Unserializable("Nat"))).isEqualTo(new Translation(1, 1, ""));

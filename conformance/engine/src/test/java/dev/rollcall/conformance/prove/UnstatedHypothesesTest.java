@@ -37,6 +37,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
+  @Tag("slow")
   void an_optional_field_may_hold_a_number_as_well_as_none() throws IOException {
     assertThat(proved("""
         CONSTANT None

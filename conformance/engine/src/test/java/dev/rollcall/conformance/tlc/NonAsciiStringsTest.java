@@ -48,6 +48,7 @@ class NonAsciiStringsTest {
   }
 
   @Test
+  @Tag("slow")
   void a_violation_behind_a_state_on_disk_is_found() throws IOException {
     CheckResult result = check("x \\in (1..20000) \\X {\"Zoë\"}",
         "x' = IF x[1] = 10000 THEN <<0, x[2] \\o \"!\">> ELSE x", "x[2] # \"Zoë!\"");

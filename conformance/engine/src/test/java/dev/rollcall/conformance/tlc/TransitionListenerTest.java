@@ -77,6 +77,7 @@ class TransitionListenerTest {
   }
 
   @Test
+  @Tag("slow")
   void an_unchanged_variable_keeps_the_same_value_instance() {
     Tlc.check(Specs.counter("Constrained").withTransitions(listener));
     assertThat(after).isEqualTo(before).hasSameHashCodeAs(before);
@@ -85,6 +86,7 @@ class TransitionListenerTest {
   }
 
   @Test
+  @Tag("slow")
   void tlc_functions_are_converted_to_sequences_and_records_where_possible() {
     Tlc.check(Specs.counter("Constrained").withTransitions(listener));
     assertThat(initial.get(0).values()).containsEntry("log", Value.seqOf(List.of()));

@@ -71,6 +71,7 @@ class ActionEvidenceTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_liveness_model_does_not_count_as_an_exploration() {
     door.replacing("models.json", "\"liveness\": false", "\"liveness\": true");
 
@@ -94,6 +95,7 @@ class ActionEvidenceTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void an_action_that_members_never_take_is_reported_also_from_the_cache() throws IOException, InterruptedException {
     exemptReleaseFromLiveness();
     SimulationStage onlyAcquires = new SimulationStage() {

@@ -54,6 +54,7 @@ class CachedExplorationsTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void other_constants_are_explored_even_if_the_graph_is_the_same() throws IOException {
     door.replacing("Door.tla", LIMIT, "uses[c] < 2");
     isReused();
@@ -74,6 +75,7 @@ class CachedExplorationsTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void an_exploration_in_lockstep_with_tlc_is_not_cached_by_its_graph() throws IOException {
     door.replacing("Door.tla", "Next ==", "Any == TRUE\nNext ==")
         .replacing("Small.cfg", "INVARIANTS", "CONSTRAINT Any\nINVARIANTS");

@@ -37,6 +37,7 @@ class CommittedWitnessesTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_single_model_replays_the_witnesses_of_its_system() throws Exception {
     assertThat(verifyOnly("Empty").suites()).extracting(Verdict.SuiteRow::traces).containsExactly(2L);
     assertOnlyProblem(verifyOnly("Empty", Door.Flaw.NO_FREE), "suite 'witnesses of door' diverges");
@@ -66,6 +67,7 @@ class CommittedWitnessesTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_trace_with_other_variables_is_left_out_with_a_note() throws Exception {
     Path file = temp.resolve("traces/EachWasInside.itf.json");
     Files.writeString(file, Files.readString(file).replace("\"uses\"", "\"visits\""));

@@ -55,6 +55,7 @@ class EarlyChecksTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_first_model_is_not_reported_if_a_walk_diverges() throws Exception {
     assertOnlyProblem(failingFast(Door.Flaw.NO_LIMIT).run(), "suite 'walks Wander' diverge");
     assertThat(passed).isEmpty();

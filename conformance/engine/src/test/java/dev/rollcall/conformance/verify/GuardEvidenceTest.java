@@ -72,6 +72,7 @@ class GuardEvidenceTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_declared_step_that_the_spec_lacks_is_reported() throws Exception {
     declare("Acquire", "holder = {}");
 

@@ -100,6 +100,7 @@ class SimulationStageTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void an_impossible_witness_passes_with_or_without_a_reason() throws IOException, InterruptedException {
     Files.writeString(temp.resolve("traces/missed-by-cloning.txt"), witness(0) + ": needs a clone\n");
     missed = Map.of(witness(0), SimulationStage.IMPOSSIBLE, witness(1), SimulationStage.IMPOSSIBLE);
@@ -148,6 +149,7 @@ class SimulationStageTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void an_edit_of_a_module_that_no_job_reads_fails_a_run_that_simulates() throws IOException, InterruptedException {
     Verdict verdict = simulate("edited", () -> {
       door.with("Journal.tla", "---- MODULE Journal ----", "====");

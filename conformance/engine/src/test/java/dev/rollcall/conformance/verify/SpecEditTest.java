@@ -96,6 +96,7 @@ class SpecEditTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void an_error_on_a_trace_is_bad_input() throws Exception {
     door.replacing("Door.tla", "UNCHANGED uses", "uses' = uses[7]");
     Verdict verdict = verifyOnly("Empty");
@@ -168,6 +169,7 @@ class SpecEditTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void all_outdated_mutants_are_listed_before_any_model_is_checked() throws Exception {
     door.replacing("Door.tla", "holder = {}\n" + LIMIT, "{} = holder\n  /\\ MaxUses > uses[c]");
     assertThat(answerBeforeAnyModel("door")).doesNotContain("refuted")
@@ -186,6 +188,7 @@ class SpecEditTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void the_verdict_has_each_exemption_with_its_reason() throws Exception {
     door.replacing("models.json", "\"models\":", """
         "actionsNeedEvidence": true, "exemptions": [

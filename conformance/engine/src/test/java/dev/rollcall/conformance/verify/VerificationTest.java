@@ -78,6 +78,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_model_without_expected_counts_fails_verification_and_the_error_says_how_to_record_them() throws IOException {
     keepOneSpecMutant();
     String pins =
@@ -130,6 +131,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void verification_fails_if_a_declared_refusal_reason_is_never_exercised() throws IOException {
     keepOneSpecMutant();
     Implementation promising = new Implementation(Door.factory(Door.Flaw.PROMISES_MORE), List.of(NO_FREE));
@@ -138,6 +140,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void a_divergence_is_reported_with_the_failing_trace_prefix() throws IOException {
     keepOneSpecMutant();
     Verdict verdict = verify(new Implementation(Door.factory(Door.Flaw.STUCK), List.of(NO_FREE)));
@@ -302,6 +305,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
+  @Tag("slow")
   void nothing_is_accepted_if_a_source_is_edited_during_the_run() throws IOException, InterruptedException {
     keepOneSpecMutant();
     Verdict verdict = new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)),

@@ -30,6 +30,7 @@ class LockAdapterTest {
   }
 
   @Test
+  @Tag("slow")
   void each_lock_property_is_violated_by_a_specification_mutant() {
     Manifest manifest = Manifest.read(SPECS);
     assertThat(manifest.models().stream().filter(model -> model.system().equals("locks"))

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class LivenessSpecTest {
   }
 
   @Test
+  @Tag("slow")
   void the_specification_of_an_earlier_release_demands_no_needless_votes() throws IOException {
     assertThat(describe(LivenessSpec.fairSteps(edited("~Doomed(t) /\\ ", ""))))
         .isEqualTo(describe(LivenessSpec.fairSteps()));
@@ -69,6 +71,7 @@ class LivenessSpecTest {
       ~Doomed(t) /\\   | Doomed(t) =>         | combine its actions only with
       WF_vars(Progress | SF_vars(Progress     | a conjunction of WF conditions
       """)
+  @Tag("slow")
   void a_condition_that_cannot_be_checked_is_refused(String text, String edit, String advice) throws IOException {
     Path spec = edited(text, edit);
 

@@ -147,6 +147,7 @@ class ManualRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void a_primary_record_that_names_an_inactive_node_can_be_repaired() {
     damage(keys.primary(),
         new PrimaryRecord(UNUSED, Optional.of(new PrimaryRecord.Holder(NodeId.of("n4"), 1, 0))).encode());
@@ -170,6 +171,7 @@ class ManualRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void a_damaged_format_version_can_be_repaired() {
     damage(keys.format(), number(0));
     FleetMember n4 = fleet.add();

@@ -48,6 +48,7 @@ class OneWayPartitionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 9})
+  @Tag("slow")
   void a_primary_is_replaced_within_three_polls_if_all_its_incoming_connections_fail(int count) {
     assertReplacedWithoutIncoming(count);
   }

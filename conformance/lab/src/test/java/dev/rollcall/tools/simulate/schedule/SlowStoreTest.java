@@ -68,6 +68,7 @@ class SlowStoreTest {
   }
 
   @Test
+  @Tag("slow")
   void healthy_members_keep_their_leases_while_a_round_trip_takes_a_twelfth_of_the_lease() {
     List<Entry> campaigns = IntStream.rangeClosed(1, 5).mapToObj(i -> new Entry(Duration.ofSeconds(10),
         ScheduledAction.CAMPAIGN, List.of(), ActorId.of("election" + i))).toList();
