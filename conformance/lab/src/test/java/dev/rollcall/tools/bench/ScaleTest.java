@@ -79,7 +79,7 @@ class ScaleTest {
         .withMessageContaining("6 members");
     assertThatIllegalArgumentException().isThrownBy(() -> new Scale(IDLE, 1, 2, what -> {})).withMessageContaining("2");
     assertThatIllegalArgumentException().isThrownBy(() -> new Scale(Duration.ofSeconds(9), 1, 3, what -> {}))
-        .withMessageContaining("9S");
+        .withMessageContaining("not 9 s");
   }
 
   private static Scale.Result result(int members, StoreTraffic.Counts calm) {
