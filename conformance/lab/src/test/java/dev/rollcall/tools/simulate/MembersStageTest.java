@@ -210,7 +210,8 @@ class MembersStageTest {
   @Test
   @Tag("slow")
   void a_failed_script_fails_the_stage_and_the_other_scenarios_get_one_line() throws IOException {
-    MemberBuild neverResigns = Builds.answering("resign", real -> none -> CompletableFuture.completedFuture(null));
+    // A false success would violate a guarantee. Only a script notices that this future never completes.
+    MemberBuild neverResigns = Builds.answering("resign", real -> none -> new CompletableFuture<>());
 
     SimulationStage.Result result =
         new MembersStage(neverResigns).shareOf(Set.of("membership")).run(options(), List.of(), jobs -> Progress.NONE);

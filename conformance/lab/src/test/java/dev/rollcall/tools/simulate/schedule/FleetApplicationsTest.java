@@ -23,10 +23,12 @@ import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -50,12 +52,16 @@ class FleetApplicationsTest {
     Entry[] entries = {at(5, ScheduledAction.SLOW_CALLBACKS, Duration.ofSeconds(2)),
         at(5, ScheduledAction.FAIL_CALLBACKS, 0.3), at(5, ScheduledAction.REENTER_CALLBACKS, 0.5),
         at(5, ScheduledAction.HANG_STARTS, Duration.ofSeconds(1)), at(5, ScheduledAction.FAIL_WORKERS, 1.0),
-        at(5, ScheduledAction.CALL_API, 40), at(30, ScheduledAction.HEAL_CALLBACKS, null)};
+        at(5, ScheduledAction.HANG_DRAINS, Duration.ofSeconds(1)), at(5, ScheduledAction.CALL_API, 40),
+        new Entry(Duration.ofSeconds(20), ScheduledAction.NODE_LEAVE, List.of(NodeId.of("n3")), null),
+        at(50, ScheduledAction.HEAL_CALLBACKS, null)};
 
     SimulationResult result = simulation(entries).run();
 
     assertThat(result.violations()).isEmpty();
-    assertThat(result.happened()).containsOnlyKeys(ScheduledAction.OF_APPLICATIONS);
+    Set<ScheduledAction> expected = EnumSet.of(ScheduledAction.NODE_LEAVE);
+    expected.addAll(ScheduledAction.OF_APPLICATIONS);
+    assertThat(result.happened()).containsOnlyKeys(expected);
     assertThat(simulation(entries).run()).isEqualTo(result);
   }
 
