@@ -108,6 +108,13 @@ public final class CommittedLease implements LeaseSource {
     return incarnation;
   }
 
+  /** Like {@link #incarnation}, but includes a commit that the store has applied without the process knowing it yet. */
+  public long incarnationIn(ReadView stored) {
+    boolean isApplied = unresolved != null && unresolved.heartbeat != null && unresolved.receipt != null
+        && unresolved.receipt.equals(stored.get(receiptKey));
+    return isApplied ? Heartbeat.decode(heartbeatKey, unresolved.heartbeat).incarnation() : incarnation;
+  }
+
   /** Returns the stored state of the incarnation that this process has committed; Left if that has no record. */
   public NodeState stateIn(Registry registry) {
     NodeRecord record = registry.record(node);

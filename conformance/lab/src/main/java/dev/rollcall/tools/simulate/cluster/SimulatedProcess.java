@@ -89,8 +89,8 @@ public final class SimulatedProcess {
     this.lease =
         new CommittedLease(fleet.keys(), member.node(), config.leaseDuration(), member.clock()::nanos, member.clock());
     // After an unexpected exception, a primary gives up its role without the store, as it does after an expiry.
-    this.requests = new MembershipRequests(fleet.history(), member.node(), true, lease::incarnation,
-        () -> lease.isUnbroken() && store.unexpected().isEmpty());
+    this.requests = new MembershipRequests(fleet.history(), member.node(), true,
+        () -> lease.incarnationIn(fleet.store().snapshot()), () -> lease.isUnbroken() && store.unexpected().isEmpty());
     requests.storeMayThrow(store.unexpected()::contains);
     this.threads = new SimulatedThreads(this, fleet.time(), member.clock());
     this.loop = newLoop(() -> fleet.applications().ifPresent(all -> all.closed(this)));

@@ -78,6 +78,34 @@ final class CommitOutcomeScenarios extends ClusterScript {
     await(viewIs(List.of(staying)).and(staying.isPrimary()).and(staying.saw(1, "left " + leaving)));
   }
 
+  @Checks({FUTURES_TELL_THE_TRUTH, FUTURES_COMPLETE})
+  void a_leave_undoes_a_join_whose_commit_has_just_failed() {
+    ScriptedMember n1 = member();
+    ScriptedMember n2 = outsider();
+    Condition injected = failStepFrom(n2, oneOf(LEFT, JOINING));
+    n2.join();
+    await(injected);
+
+    await(n2.leave().succeeds());
+
+    keep(n2.isStoredAs(LEFT), LEASE);
+    expect(viewIs(List.of(n1)).and(allCallsAreDone()));
+  }
+
+  @Checks({FUTURES_TELL_THE_TRUTH, FUTURES_COMPLETE})
+  void a_join_follows_a_leave_whose_commit_has_just_failed() {
+    List<ScriptedMember> all = members(2);
+    ScriptedMember n2 = all.get(1);
+    Condition injected = failStepFrom(n2, oneOf(ACTIVE, LEAVING));
+    n2.leave();
+    await(injected);
+
+    await(n2.join().succeeds());
+
+    keep(n2.isStoredAs(ACTIVE), LEASE);
+    expect(viewIs(all).and(allCallsAreDone()));
+  }
+
   @Checks({FUTURES_TELL_THE_TRUTH, FUTURES_COMPLETE, RESIGNATION_ENDS_TERM})
   void a_resignation_survives_each_outcome_of_its_commit() {
     List<ScriptedMember> all = members(2);

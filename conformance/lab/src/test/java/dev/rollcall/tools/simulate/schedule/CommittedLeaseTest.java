@@ -3,14 +3,18 @@ package dev.rollcall.tools.simulate.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.Fleet;
+import dev.rollcall.tools.simulate.cluster.FleetMember;
+import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the lease that the simulator derives, for a member that always denies having one. */
@@ -45,6 +49,23 @@ class CommittedLeaseTest {
   void a_heartbeat_that_is_not_applied_does_not_count(ScheduledAction fault) {
     assertThat(validity(at(1, fault, 1.0), at(25, ScheduledAction.HEAL_STORE, null)))
         .containsExactly(true, false, true);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNKNOWN_COMMITTED, true", "UNKNOWN_NOT_COMMITTED, false"})
+  void an_unresolved_join_has_an_incarnation_if_the_store_has_applied_it(ScheduledAction fault, boolean isApplied) {
+    Schedule schedule = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(10),
+        List.of(at(1, ScheduledAction.NODE_LEAVE, null), at(5, fault, 1.0), at(6, ScheduledAction.NODE_JOIN, null)))
+        .withLinks(List.of(new Latency(Duration.ofMillis(10), Duration.ZERO)));
+    Simulation simulation = new Simulation(schedule, MemberActions.STANDARD, false);
+    Fleet fleet = simulation.fleet();
+    List<Boolean> isAhead = new ArrayList<>();
+    fleet.afterEachRun(() -> fleet.members().stream().filter(FleetMember::isRunning)
+        .map(member -> member.simulated().lease())
+        .forEach(lease -> isAhead.add(lease.incarnationIn(fleet.store().snapshot()) > lease.incarnation())));
+
+    assertThat(simulation.run().violations()).isEmpty();
+    assertThat(isAhead.contains(true)).isEqualTo(isApplied);
   }
 
   @Test
