@@ -120,6 +120,8 @@ final class ProbeScenarios extends ClusterScript {
     heal(List.of(n1), List.of(last));
 
     await(reports(last, Code.JOIN_WAITING, last + ":7000", "no live member", "60000 ms"), DETECTION);
+    // The Joining node marks n1 as failed. Its wait ends too soon for the rule on fair steps to require that.
+    await(not(n1.isInView()), FAILURE_TIMEOUT);
     awaitAt(last.isInView(), alone.plus(LAPSE), DETECTION.plus(POLL));
     await(last.isPrimary(), PROBING);
   }

@@ -41,11 +41,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Shows that the rule fails for each step that members omit, and passes the shipped members in the same run. */
 class FairnessCheckTest {
   private static final String NO_PRIMARY = "The store names only an Active node as primary";
-  /** The states in which an action cannot stay enabled, although its guards on the record allow it, and why. */
+  /** The states in which an action does not stay enabled beyond its bound, although its guards allow it, and why. */
   private static final Map<Omission, String> CANNOT_LAST = Map.of(
       new Omission("MarkNodeFailed", NodeState.JOINING),
-      "It needs a quorum, and then the node becomes Active. The option joinAwaitsProbes delays that, but no schedule"
-          + " sets it",
+      "It needs a quorum, and then the node becomes Active. The option joinAwaitsProbes delays that by about the"
+          + " rule's bound, so ProbeScenarios checks this step",
       new Omission("PrimaryStepDown", NodeState.JOINING), NO_PRIMARY,
       new Omission("PrimaryStepDown", NodeState.LEAVING), NO_PRIMARY,
       new Omission("PrimaryStepDown", NodeState.FAILED), NO_PRIMARY);
