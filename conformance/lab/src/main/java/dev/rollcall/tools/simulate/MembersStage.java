@@ -212,15 +212,16 @@ public final class MembersStage implements SimulationStage {
 
   /**
    * Describes one failure in full, and the others in one line. Prefers a scenario, which is easier to read, unless a
-   * schedule violates one of the headline properties.
+   * schedule violates a headline property, or the scenario names no violated rule.
    */
   private Optional<String> findFailure(List<Outcome> played, List<Run> runs, VerifyOptions options, Progress shown)
       throws IOException {
     List<Outcome> scenarios = played.stream().filter(outcome -> outcome.failure().isPresent())
         .sorted(Comparator.<Outcome>comparingInt(outcome -> rank(ruleOf(outcome))).thenComparing(Outcome.REPORT_ORDER))
         .toList();
+    boolean namesRule = !scenarios.isEmpty() && scenarios.get(0).violated().isPresent();
     Optional<Run> schedule = runs.stream().filter(run -> !run.result().passed())
-        .filter(run -> scenarios.isEmpty() || HEADLINE.contains(first(run).promise()))
+        .filter(run -> !namesRule || HEADLINE.contains(first(run).promise()))
         .min(Comparator.<Run>comparingInt(run -> rank(first(run).promise()))
             .thenComparing(run -> run.schedule().entries().size()));
     if (schedule.isPresent()) {

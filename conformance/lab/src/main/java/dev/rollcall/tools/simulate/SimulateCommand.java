@@ -221,7 +221,7 @@ public final class SimulateCommand implements Callable<Integer> {
     }
     List<GuaranteeScenario> selected = GuaranteeScenario.named(scenario);
     if (selected.isEmpty()) {
-      throw new BadInputException("--scenario: nothing is named " + scenario
+      throw new BadInputException("--scenario: " + scenario + " is neither a scenario nor a property that has scenarios"
           + "; give a property such as NoSplitBrain, or all, which runs and names every scenario");
     }
     List<GuaranteeScenario.Outcome> failed = new ArrayList<>();

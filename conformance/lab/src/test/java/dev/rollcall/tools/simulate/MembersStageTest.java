@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
 import dev.rollcall.PrimaryInfo;
+import dev.rollcall.Refusal;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.trace.ItfReader;
@@ -16,6 +18,8 @@ import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.VerifyOptions;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.Attempt;
+import dev.rollcall.protocol.Guard;
+import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.Protocol;
@@ -219,6 +223,26 @@ class MembersStageTest {
     assertThat(result.row().passed()).isFalse();
     assertThat(result.failure().orElseThrow()).containsOnlyOnce("Repeat with: rollcall simulate --scenario")
         .contains("n1 calls resign()").doesNotContain("violated").containsPattern("\nOther failed scenarios: .+\\z");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_schedule_that_violates_a_rule_is_shown_instead_of_a_failed_script() throws IOException {
+    ProtocolAction heartbeat = Protocol.standard().action("SendHeartbeat");
+    List<Guard<? super Attempt>> guards = new ArrayList<>(heartbeat.guards());
+    guards.add(new Guard<>("notLeaving", Refusal.NO_QUORUM,
+        attempt -> attempt.registry().state(attempt.self()) != NodeState.LEAVING));
+    MemberBuild silentWhileLeaving =
+        new MemberActions(Protocol.standard().with(GuardedAction.withGuards(heartbeat, guards)), ActorActions.STANDARD);
+    String drain = "a lasting drain of the only member";
+    int seedsThatIncludeScenarios = 48;
+
+    SimulationStage.Result result = new MembersStage(silentWhileLeaving).shareOf(Set.of("membership"))
+        .run(options(), List.of(), Map.of(drain, LastingFaults.all().get(drain)), seedsThatIncludeScenarios,
+            jobs -> Progress.NONE);
+
+    assertThat(result.failure().orElseThrow()).startsWith("FairStepsAreTaken is violated")
+        .contains("SendHeartbeat(", "Its node is Leaving", "Other failed scenarios: ");
   }
 
   @Test

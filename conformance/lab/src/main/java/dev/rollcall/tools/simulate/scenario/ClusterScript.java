@@ -99,7 +99,7 @@ abstract class ClusterScript extends Script {
 
   /** Expects the condition to become true no sooner than the given time, and at most {@code slack} later. */
   final void awaitAt(Condition condition, Duration earliest, Duration slack) {
-    keep(condition.negated("not before " + VirtualTime.seconds(earliest) + " s: " + condition.text()),
+    keep(condition.negated(condition.text() + ", but only after " + VirtualTime.seconds(earliest) + " s"),
         earliest.minus(now()));
     await(condition, earliest.plus(slack).minus(now()));
   }
