@@ -117,6 +117,7 @@ final class ProbeScenarios extends ClusterScript {
     either(n1::leave, n1::crash);
     await(not(n1.isInView().and(not(n1.isSuspected()))), DRAIN_TIMEOUT.plus(SOON));
     Duration alone = now();
+    pass(MOMENT); // Until it learns that it has left, n1 could still send a probe.
     heal(List.of(n1), List.of(last));
 
     await(reports(last, Code.JOIN_WAITING, last + ":7000", "no live member", "60000 ms"), DETECTION);
