@@ -70,7 +70,7 @@ class GuaranteeScenariosTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"12, An expectation failed, not before", "20, A deadline was missed, waited"})
+  @CsvSource({"12, An expectation failed, but only after", "20, A deadline was missed, waited"})
   void a_reaction_can_be_too_early_or_too_late(int failureTimeout, String what, String subject) {
     MemberBuild mistimed = Builds.withConfig(config -> config.withFailureTimeout(Duration.ofSeconds(failureTimeout)));
 
