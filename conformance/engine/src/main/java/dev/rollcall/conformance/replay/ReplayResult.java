@@ -76,7 +76,7 @@ public sealed interface ReplayResult {
     REFUSED("the spec takes this step, but the implementation refuses it"),
     CRASHED("the implementation threw an exception"),
     STATE_DIFFERS("the implementation reaches a different state than the spec"),
-    /** The variables match the spec, but the implementation's objects violate a property. */
+    /** The implementation violates a rule for steps, or a property although its variables match the spec. */
     INVARIANT_VIOLATED("the implementation violates a property or rule"),
     PERFORMED_THOUGH_DISABLED("the implementation did what the spec forbids"),
     CHANGED_THOUGH_REFUSED("the implementation refuses what the spec forbids in this state, but changes its state"),

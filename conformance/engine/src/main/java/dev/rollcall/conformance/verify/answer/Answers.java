@@ -184,7 +184,7 @@ public final class Answers {
   private static String headline(Trace trace, String otherwise) {
     Map<String, String> notes = trace.header().notes();
     return ReplayResult.Kind.INVARIANT_VIOLATED.name().equals(notes.get("kind"))
-        ? notes.get("violations").split(":", 2)[0] + " is violated, although all variables match the spec"
+        ? notes.get("violations").split(":", 2)[0] + " is violated"
         : notes.getOrDefault("divergence", otherwise);
   }
 
