@@ -19,7 +19,8 @@ class ArchitectureTest {
   private static final String[] OPERATOR = {"..tools.cli..", "..tools.operate.."};
   private static final String[] MAPPINGS =
       {"..tools.membership..", "..tools.migration..", "..tools.timing..", "..tools.ownership..", "..tools.locks..",
-          "..tools.harness..", "..tools.faults..", "..tools.footprints..", "..tools.effects..", "..tools.mutants.."};
+          "..tools.harness..", "..tools.faults..", "..tools.conflicts..", "..tools.footprints..", "..tools.effects..",
+          "..tools.mutants.."};
   private static final String[] LAB = {"..tools.lab..", "..tools.simulate..", "..tools.interleave..",
       "..tools.history..", "..tools.bench..", "..tools.demo.."};
 

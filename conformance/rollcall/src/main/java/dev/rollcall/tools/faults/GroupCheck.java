@@ -29,6 +29,7 @@ import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.FaultScript;
+import dev.rollcall.tools.conflicts.ConflictRule;
 import dev.rollcall.tools.harness.ProcessDriver;
 import dev.rollcall.tools.harness.SharedStore;
 import dev.rollcall.tools.harness.SimulatedCluster;
@@ -179,7 +180,9 @@ public final class GroupCheck implements OtherPaths {
         : each.step.with(new QueueVisit(each.step.targets().keySet().iterator().next(),
             new QueueVisit.Plan(each.purpose, false, true, null, null, false, null, registry -> false))))
         .toList();
-    return performer.perform(context, process, steps).orElseGet(
+    Optional<List<Result>> results = ConflictRule.duringGroup(context, process, steps, scratch.contents(),
+        checked -> performer.perform(checked, process, steps));
+    return results.orElseGet(
         () -> StepGroup.halves(group).stream().flatMap(half -> run(context, process, half).stream()).toList());
   }
 

@@ -1,5 +1,6 @@
 package dev.rollcall.tools.harness;
 
+import dev.rollcall.conformance.replay.RuleViolation;
 import dev.rollcall.protocol.schema.KeyKind;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Kinds;
@@ -9,6 +10,7 @@ import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.forwarding.ForwardingTransaction;
+import dev.rollcall.tools.conflicts.CallSite;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -35,8 +37,7 @@ final class LayerRule {
   private static final class Step {
     private final String action;
     private final Layer layer;
-    /** Created at the write, so that its stack trace shows the caller. */
-    private AssertionError violation;
+    private RuleViolation violation;
 
     Step(String action, Layer layer) {
       this.action = action;
@@ -56,11 +57,10 @@ final class LayerRule {
   }
 
   /**
-   * Runs a step, during which other steps may run. A violation is reported by an exception and not as an invariant,
-   * because exploration evaluates invariants only in new states. The exception is thrown after the step, so that the
-   * implementation cannot catch it.
+   * Runs a step, during which other steps may run. A violation is thrown after the step, so that the implementation
+   * cannot catch it.
    *
-   * @throws AssertionError if the step wrote a key of another layer through a {@linkplain #checked checked} store
+   * @throws RuleViolation if the step wrote a key of another layer through a {@linkplain #checked checked} store
    */
   <T> T during(String action, Layer layer, Supplier<T> body) {
     Step outer = current;
@@ -90,10 +90,10 @@ final class LayerRule {
     while (next != null && next.getValue().range.end().compareTo(written.begin()) > 0) {
       OwnedRange owned = next.getValue();
       if (owned.layer != current.layer) {
-        current.violation = new AssertionError(NAME + ": " + current.action + " " + verb + " "
+        current.violation = new RuleViolation(NAME, current.action + " " + verb + " "
             + Keys.describe(written.begin()) + ", but it is an action of " + name(current.layer)
             + ", and the keys under " + Keys.describe(owned.range.begin()) + " belong to " + name(owned.layer)
-            + ". Move the write to an action of that layer");
+            + ". The write is in " + new CallSite() + ". Move it to an action of that layer");
         return;
       }
       next = ranges.lowerEntry(next.getKey());

@@ -27,6 +27,7 @@ import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.tools.conflicts.ConflictRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -83,6 +84,7 @@ public final class ProcessDriver {
   private final Settlement settlement;
   private final Journal journal;
   private final LayerRule layerRule;
+  private final ConflictRule conflictRule = new ConflictRule();
   private final List<NodeContext> contexts;
 
   /** Wraps the shared store to inject {@link #fault} into the next transaction. */
@@ -163,7 +165,7 @@ public final class ProcessDriver {
     Store connection =
         new InterceptedStore(new ProcessConnection(process), begun -> cluster.accesses().recorded(begun));
     return new NodeContext(node, cluster.address(process), tags, cluster.keys(),
-        cluster.shared().wrapped(layerRule.checked(connection)), () -> actingNanos, wallClock,
+        cluster.shared().wrapped(conflictRule.checked(layerRule.checked(connection))), () -> actingNanos, wallClock,
         peer -> cluster.reaches(node, peer),
         cluster.constants().settingsOf(cluster.processNames().get(process), cluster.config()),
         () -> new UUID(0, TOKENS.incrementAndGet()), journal);
@@ -298,15 +300,16 @@ public final class ProcessDriver {
   public <T> T act(GuardedAction<?> action, int process, BiFunction<NodeContext, ProcessState, T> step) {
     boolean trustsLease = action.guards().contains(Guards.LEASE);
     actingNanos = (trustsLease ? cluster.leaseCheckTime(process) : cluster.reading(process)).nanos();
-    NodeContext context = contexts.get(process);
-    if (isSlow) {
-      UnthrottledStore unthrottled = new UnthrottledStore(context);
-      unthrottled.wasSlow();
-      context = context.withStore(unthrottled);
-    }
-    T result = step.apply(context, cluster.process(process));
+    NodeContext context = isSlow ? afterSlowStore(contexts.get(process)) : contexts.get(process);
+    T result = conflictRule.during(action, context, () -> step.apply(context, cluster.process(process)));
     cluster.shared().invalidate();
     return result;
+  }
+
+  private static NodeContext afterSlowStore(NodeContext context) {
+    UnthrottledStore unthrottled = new UnthrottledStore(context);
+    unthrottled.wasSlow();
+    return context.withStore(unthrottled);
   }
 
   /**
@@ -347,7 +350,8 @@ public final class ProcessDriver {
       }
       // The step may have changed the store.
       cluster.shared().invalidate();
-      outcome = settle.apply(unknown.cast(outcome));
+      U pending = unknown.cast(outcome);
+      outcome = conflictRule.during(action, contexts.get(process), () -> settle.apply(pending));
     }
     return outcome;
   }

@@ -36,6 +36,7 @@ import dev.rollcall.store.memory.FaultScript;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.tools.conflicts.ConflictRule;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -216,7 +217,9 @@ final class QueueMembers {
 
   private boolean transact(int p, StepGroup.Step step, boolean conflicts) {
     NodeContext context = contexts.get(p).forElections().withStore(conflicts ? conflicting : store);
-    StepGroup.Result result = StepGroup.perform(context, get(p).process, List.of(step)).orElseThrow().get(0);
+    ProcessState process = get(p).process;
+    StepGroup.Result result = ConflictRule.duringGroup(context, process, List.of(step), store.snapshot(),
+        checked -> StepGroup.perform(checked, process, List.of(step))).orElseThrow().get(0);
     if (result.thrown() != null) {
       throw new IllegalStateException("the transaction threw " + result.thrown(), result.thrown());
     }

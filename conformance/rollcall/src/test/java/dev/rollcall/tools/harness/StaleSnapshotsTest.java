@@ -4,20 +4,16 @@ import static dev.rollcall.tools.mutants.MutantFactory.withStoreWrapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.explore.Check;
-import dev.rollcall.conformance.explore.ClosedExplorer;
 import dev.rollcall.conformance.explore.ExplorableSystem;
-import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
-import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
-import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
-import dev.rollcall.store.forwarding.ForwardingTransaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.mutants.ProductionMutants;
@@ -100,32 +96,6 @@ class StaleSnapshotsTest {
     assertThat(shared.stale()).isSameAs(before);
   }
 
-  private static Exploration explore(ExplorableSystem.Factory factory) {
-    return Explorer.run(
-        ModelExploration.read(SPEC, Manifest.read(SPEC).model("QuickClones").orElseThrow(), Set.of()).orElseThrow(),
-        factory, ExploreOptions.ALL.withChecks(Set.of(Check.REFUSAL)), List.of(), ClosedExplorer.Options.DEFAULT);
-  }
-
-  /**
-   * In this model a process is cloned. When the clone sends a heartbeat, it must detect that the original has become
-   * primary in the meantime.
-   */
-  @Test
-  @Tag("slow")
-  void a_store_that_ignores_explicit_read_conflict_ranges_changes_the_explored_state_graph() {
-    ExplorableSystem.Factory flawed = withStoreWrapper(new MembershipFactory(), store -> new InterceptedStore(store,
-        begun -> new ForwardingTransaction(begun) {
-          @Override
-          public void addReadConflict(Bytes key) {}
-
-          @Override
-          public void addReadConflict(KeyRange range) {}
-        }));
-    Manifest.Model model = Manifest.read(SPEC).model("QuickClones").orElseThrow();
-    assertThat(explore(new MembershipFactory()).digest()).contains(model.digestOf(SPEC).orElseThrow());
-    assertThat(explore(flawed).digest()).isNotEqualTo(model.digestOf(SPEC));
-  }
-
   @Test
   void an_outdated_read_counts_until_its_transaction_is_retried() {
     try (Transaction stale = speculative()) {
@@ -148,15 +118,15 @@ class StaleSnapshotsTest {
   @Test
   @Tag("slow")
   void a_divergence_names_the_key_whose_outdated_value_was_read() {
-    ExplorableSystem.Factory flawed = withStoreWrapper(new MembershipFactory(), store -> new InterceptedStore(store,
-        begun -> new ForwardingTransaction(begun) {
-          @Override
-          protected Bytes get(ReadView view, Bytes key) {
-            return super.get(Keys.describe(key).endsWith("/primary") ? delegate.snapshot() : view, key);
-          }
-        }));
+    // This store passes off its cached read version as a fresh one, so a step trusts a refusal that no commit validates.
+    ExplorableSystem.Factory flawed = withStoreWrapper(new MembershipFactory(), store -> new ForwardingStore(store) {
+      @Override
+      public Transaction begin(Duration timeout) {
+        return delegate.beginSpeculative(timeout).orElseGet(() -> delegate.begin(timeout));
+      }
+    });
     assertThat(divergence(flawed)).contains(", after an outdated read: ")
-        .containsPattern("Outdated read: the step's snapshot lacked the latest write to cluster/\\S+/primary\\.");
+        .containsPattern("Outdated read: the step's snapshot lacked the latest write to cluster/replay/");
   }
 
   @Test

@@ -1,0 +1,185 @@
+package dev.rollcall.tools.conflicts;
+
+import dev.rollcall.conformance.replay.RuleViolation;
+import dev.rollcall.migration.QueueVisit;
+import dev.rollcall.migration.StepGroup;
+import dev.rollcall.migration.StepGroup.Step;
+import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.conflicts.LoggedTransaction.Read;
+import dev.rollcall.tools.conflicts.ReadExemption.Commit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Checks that a step which commits has a read conflict on every key that it has read, unless a {@link ReadExemption}
+ * holds. The store then aborts the step if another one changes such a key first, which makes the step atomic.
+ * Exploration cannot show this by comparing states, because nothing happens between a step's reads and its commit. Not
+ * thread-safe.
+ *
+ * <p>Reads in the step's other transactions count too, except in an attempt that the step retries. A read-only
+ * transaction needs no conflicts for its own reads, because they all see one state.
+ */
+public final class ConflictRule {
+  static final String NAME = "ReadsHaveConflicts";
+
+  /** The transactions of the step in progress, or null. */
+  private List<LoggedTransaction> current;
+
+  /** Wraps a store so that the transactions of the step in progress are checked. */
+  public Store checked(Store store) {
+    return new ForwardingStore(store) {
+      @Override
+      protected Transaction wrap(Transaction transaction) {
+        return logged(transaction, false);
+      }
+
+      @Override
+      public Optional<Transaction> beginSpeculative(Duration timeout) {
+        return delegate.beginSpeculative(timeout).map(transaction -> logged(transaction, true));
+      }
+    };
+  }
+
+  private Transaction logged(Transaction transaction, boolean isSpeculative) {
+    if (current == null) {
+      return transaction;
+    }
+    LoggedTransaction logged = new LoggedTransaction(transaction, isSpeculative);
+    current.add(logged);
+    return logged;
+  }
+
+  /**
+   * Runs one call of an action on a {@linkplain #checked checked} store. Other steps may run during the call.
+   *
+   * @throws RuleViolation if a read lacks its conflict; thrown after the call, so that the action cannot catch it
+   */
+  public <T> T during(GuardedAction<?> action, NodeContext context, Supplier<T> call) {
+    List<LoggedTransaction> transactions = new ArrayList<>(2);
+    T result = logging(transactions, call);
+    check(List.of(action), transactions,
+        transaction -> new Commit(transaction, context.keys(), context.self(), List.of(), List::of));
+    return result;
+  }
+
+  /**
+   * Runs a group of steps, which may visit wait queues.
+   *
+   * @param before the contents of the context's store
+   * @param group performs the steps in the context that it is given
+   * @throws RuleViolation if a read lacks its conflict
+   */
+  public static <T> T duringGroup(NodeContext context, ProcessState process, List<Step> steps, MemorySnapshot before,
+      Function<NodeContext, T> group) {
+    List<LoggedTransaction> transactions = new ArrayList<>(2);
+    T result = new ConflictRule().logging(transactions, context, group);
+    List<QueueVisit> visits = steps.stream().map(Step::visit).filter(Objects::nonNull).toList();
+    check(steps.stream().<GuardedAction<?>>map(Step::action).toList(), transactions,
+        transaction -> new Commit(transaction, context.keys(), context.self(), visits,
+            () -> readConflicts(context, process, effective(steps, transaction, context.keys()), before)));
+    return result;
+  }
+
+  /** Returns the steps that changed a placement in the transaction, without their visits to queues. */
+  private static List<Step> effective(List<Step> steps, LoggedTransaction transaction, Keys keys) {
+    return steps.stream()
+        .filter(step -> step.targets().keySet().stream()
+            .anyMatch(name -> transaction.overwrites(KeyRange.single(keys.actors().placement(name)))))
+        .map(step -> new Step(step.action(), step.targets(), step.epoch(), step.otherwise(), null)).toList();
+  }
+
+  /** Runs the steps on a copy of the store, and returns their read conflicts. */
+  private static List<KeyRange> readConflicts(
+      NodeContext context, ProcessState process, List<Step> steps, MemorySnapshot contents) {
+    List<LoggedTransaction> transactions = new ArrayList<>(1);
+    new ConflictRule().logging(transactions, context.withStore(new MemoryStore(contents, () -> 0)),
+        copy -> StepGroup.perform(copy, process, steps));
+    return transactions.stream().flatMap(transaction -> transaction.readConflicts().stream()).toList();
+  }
+
+  private <T> T logging(List<LoggedTransaction> transactions, NodeContext context, Function<NodeContext, T> call) {
+    return logging(transactions, () -> call.apply(context.withStore(checked(context.store()))));
+  }
+
+  private <T> T logging(List<LoggedTransaction> transactions, Supplier<T> call) {
+    List<LoggedTransaction> outer = current;
+    current = transactions;
+    try {
+      return call.get();
+    } finally {
+      current = outer;
+    }
+  }
+
+  private static void check(List<GuardedAction<?>> actions, List<LoggedTransaction> transactions,
+      Function<LoggedTransaction, Commit> commitOf) {
+    for (LoggedTransaction committing : transactions) {
+      if (!committing.commits()) {
+        continue;
+      }
+      if (!committing.isReadOnly()) {
+        checkOwnReads(actions, commitOf.apply(committing));
+      }
+      for (LoggedTransaction other : transactions) {
+        if (other != committing && !other.mayBeRetried()) {
+          checkReadsOf(other, actions, committing);
+        }
+      }
+    }
+  }
+
+  private static void checkOwnReads(List<GuardedAction<?>> actions, Commit commit) {
+    for (Read read : commit.transaction().reads()) {
+      if (read.snapshotCall() == null) {
+        continue;
+      }
+      for (KeyRange part : commit.transaction().withoutConflict(read.range())) {
+        if (Arrays.stream(ReadExemption.values()).noneMatch(exemption -> exemption.holds(part, commit))) {
+          throw violation(actions, read, part, "The snapshot read is in " + read.snapshotCall()
+              + ". Add the conflict, or state in ReadExemption when and why the read is harmless");
+        }
+      }
+    }
+  }
+
+  private static void checkReadsOf(
+      LoggedTransaction other, List<GuardedAction<?>> actions, LoggedTransaction committing) {
+    for (Read read : other.reads()) {
+      List<KeyRange> parts = committing.withoutConflict(read.range());
+      if (!parts.isEmpty()) {
+        throw violation(actions, read, parts.get(0),
+            "The read is in another transaction. Use one for the whole step");
+      }
+    }
+  }
+
+  /** @param part the part of the read that has no conflict */
+  private static RuleViolation violation(List<GuardedAction<?>> actions, Read read, KeyRange part, String advice) {
+    String step = actions.stream().map(ConflictRule::describe).collect(Collectors.joining(" with "));
+    boolean isKey = part.equals(KeyRange.single(part.begin()));
+    String keys = isKey ? Keys.describe(part.begin()) : "a range from " + Keys.describe(read.range().begin());
+    return new RuleViolation(NAME, step + " reads " + keys + ", but commits without a read conflict on "
+        + (isKey ? "that key" : "all of it") + ", so a concurrent write would go unnoticed. " + advice);
+  }
+
+  private static String describe(GuardedAction<?> action) {
+    Class<?> type = action.getClass();
+    return action.name() + " (" + (type.isAnonymousClass() ? type.getSuperclass() : type).getName() + ")";
+  }
+}
