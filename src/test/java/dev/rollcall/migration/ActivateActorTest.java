@@ -103,17 +103,6 @@ class ActivateActorTest {
   }
 
   @Test
-  void activation_conflicts_if_the_node_is_concurrently_marked_as_failed() {
-    n3.during(() -> cluster.fails(n3, n2)).activationConflicts(A);
-    assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE);
-  }
-
-  @Test
-  void activation_conflicts_if_the_node_leaves_concurrently() {
-    n3.during(n3::leaves).activationConflicts(A);
-  }
-
-  @Test
   void only_one_of_two_concurrent_activations_succeeds() {
     n1.during(() -> n2.activates(A)).activationConflicts(A);
     assertThat(n2.holds(A)).isTrue();

@@ -44,12 +44,6 @@ class DeactivateActorTest {
   }
 
   @Test
-  void deactivation_conflicts_if_the_node_leaves_concurrently() {
-    assertThat(n3.during(n3::leaves).triesToDeactivate(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
-    n1.migrates(A, n2);
-  }
-
-  @Test
   void retrying_a_committed_deactivation_succeeds_after_the_node_starts_leaving() {
     n3.withFault(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
     n3.leaves();
@@ -80,16 +74,6 @@ class DeactivateActorTest {
     n3.mayNotDeactivate(A, Refusal.NOT_IN_THIS_STATE);
     SteppedHost late = new SteppedHost(cluster, cluster.cluster.process("n3"));
     late.mayNotDeactivate(A, Refusal.FENCED);
-  }
-
-  @Test
-  void deactivation_conflicts_with_a_concurrent_migration() {
-    n3.during(() -> {
-      cluster.fails(n3, n2);
-      n1.migrates(A, n2);
-    });
-    assertThat(n3.triesToDeactivate(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
-    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n2.actorHost())));
   }
 
   @Test

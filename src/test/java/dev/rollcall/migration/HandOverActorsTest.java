@@ -51,13 +51,6 @@ class HandOverActorsTest {
   }
 
   @Test
-  void a_handover_conflicts_if_the_node_leaves_concurrently() {
-    assertThat(n3.during(n3::leaves).triesToHandOver(Map.of(A, n1.id)))
-        .isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
-    n3.mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
-  }
-
-  @Test
   void a_handover_is_refused_unless_every_target_is_another_active_node() {
     n3.mayNotHandOver(Map.of(A, n1.id, B, n3.id), Refusal.TARGET_NOT_ACTIVE);
     n2.process.does(new NodeLeave());

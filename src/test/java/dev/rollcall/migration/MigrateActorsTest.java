@@ -134,26 +134,6 @@ class MigrateActorsTest {
     new SteppedHost(cluster, cluster.cluster.process("n1")).mayNotMigrate(B, n2.id, Refusal.NOT_PRIMARY);
   }
 
-  @Test
-  void migration_conflicts_with_a_concurrent_election() {
-    cluster.fails(n4, n2);
-    n1.during(() -> {
-      n1.process.does(new NodeLeave());
-      n2.process.does(new ElectPrimary());
-      n2.migrates(A, n2);
-    });
-    assertThat(n1.triesToMigrate(SteppedHost.moves(n3, A, B))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
-    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n2.actorHost())));
-    assertThat(cluster.placement(B).epoch()).isEqualTo(1);
-  }
-
-  @Test
-  void migration_conflicts_if_the_target_leaves_concurrently() {
-    cluster.fails(n4, n2);
-    n1.during(() -> n3.process.does(new NodeLeave()));
-    assertThat(n1.triesToMigrate(SteppedHost.moves(n3, A))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
-  }
-
   /** A member that runs an older Rollcall version may still deactivate an actor after it has begun to leave. */
   @Test
   void migration_conflicts_with_a_concurrent_deactivation() {

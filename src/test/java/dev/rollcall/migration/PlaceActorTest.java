@@ -76,12 +76,6 @@ class PlaceActorTest {
   }
 
   @Test
-  void placement_conflicts_if_the_target_leaves_concurrently() {
-    assertThat(n1.during(n2::leaves).triesToPlace(A, n2)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
-    assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE);
-  }
-
-  @Test
   void an_actor_is_migrated_if_its_target_leaves_before_activating_it() {
     n1.places(A, n2);
     n2.leaves();

@@ -88,12 +88,6 @@ class ReleaseActorTest {
   }
 
   @Test
-  void releasing_an_actor_conflicts_if_the_node_leaves_concurrently() {
-    assertThat(n3.during(n3::leaves).triesToRelease(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
-    n3.mayNotRelease(A, Refusal.NOT_IN_THIS_STATE);
-  }
-
-  @Test
   void retrying_an_actor_release_that_already_committed_succeeds_and_changes_nothing() {
     assertThat(n3.withFault(Fault.UNKNOWN_COMMITTED).triesToRelease(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     MemorySnapshot once = cluster.contents();

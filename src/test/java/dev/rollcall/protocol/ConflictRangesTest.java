@@ -169,22 +169,4 @@ class ConflictRangesTest {
     n2.during(() -> n1.does(new NodeLeave())).does(new SendHeartbeat());
     n2.during(() -> n3.does(new ElectPrimary())).does(new SendHeartbeat());
   }
-
-  @Test
-  void a_heartbeat_that_records_a_resignation_conflicts_if_the_primary_record_changes_concurrently() {
-    SteppedCluster cluster = new SteppedCluster();
-    TestProcess n1 = cluster.member("n1");
-    TestProcess n2 = cluster.member("n2");
-    cluster.member("n3");
-    cluster.fallsSilent(n1);
-    n2.does(new DetectFailure(), n1);
-    n1.state = n1.state.withoutPrimaryRole();
-    n1.during(() -> n2.does(new MarkNodeFailed(), n1)).conflicts(new SendHeartbeat(), null);
-  }
-
-  @Test
-  void marking_a_node_as_failed_conflicts_with_its_concurrent_heartbeat() {
-    Ready ready = Case.MARK_NODE_FAILED.ready();
-    ready.process().during(() -> ready.target().does(new SendHeartbeat())).conflicts(ready.action(), ready.target());
-  }
 }

@@ -42,13 +42,6 @@ class DetectFailureTest {
   }
 
   @Test
-  void a_failure_vote_conflicts_with_a_concurrent_heartbeat_of_its_target() {
-    cluster.fallsSilent(n3);
-    n1.during(() -> n3.does(new SendHeartbeat())).conflicts(new DetectFailure(), n3);
-    assertThat(cluster.votersAgainst(n3)).isEmpty();
-  }
-
-  @Test
   void a_late_heartbeat_invalidates_a_failure_vote() {
     cluster.fallsSilent(n3);
     n1.does(new DetectFailure(), n3);

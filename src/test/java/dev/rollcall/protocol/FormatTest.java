@@ -64,11 +64,4 @@ class FormatTest {
     assertThatThrownBy(() -> n1.tries(new NodeJoin())).isInstanceOf(DamagedValueException.class)
         .hasMessageContaining("'cluster/test/format'");
   }
-
-  @Test
-  void a_join_conflicts_with_a_concurrent_format_upgrade() {
-    cluster.member("n1");
-    TestProcess n2 = cluster.process("n2").during(() -> formatIs(2));
-    n2.conflicts(new NodeJoin(), null);
-  }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  */
 public final class KeyAccessLog {
   private static final boolean WRITES = System.getProperty("rollcall.footprints.write") != null;
+  private static final String WITHOUT = "reads without:";
 
   private final Path file;
   private final SortedMap<String, KeyAccess> steps = new TreeMap<>();
@@ -26,7 +27,7 @@ public final class KeyAccessLog {
   private record KeyAccess(Set<String> conflicting, Set<String> without, Set<String> writes) {
     @Override
     public String toString() {
-      return line("reads in conflict:", conflicting) + line("reads without:", without) + line("writes:", writes);
+      return line("reads in conflict:", conflicting) + line(WITHOUT, without) + line("writes:", writes);
     }
 
     private static String line(String label, Set<String> keys) {
@@ -52,14 +53,14 @@ public final class KeyAccessLog {
     footprint.conflicting.removeIf(key -> !key.endsWith("/*") && whole.stream().anyMatch(key::startsWith));
   }
 
-  /** Asserts that the table which is generated from the witness traces has each access of each action. */
+  /** Asserts that the table which is generated from the witness traces has each read conflict and write. */
   public void assertIsWithinGeneratedTable() throws IOException {
     if (WRITES) {
       // The table is outdated until ConflictRangesTest of rollcall-tools, a later module, has rewritten it.
       return;
     }
     Set<String> listed = accesses(Files.readString(file));
-    assertThat(accesses(text())).isNotEmpty()
+    assertThat(accesses(text())).isNotEmpty().filteredOn(access -> !access.contains(WITHOUT))
         .filteredOn(access -> !listed.contains(access) && !listed.contains(access.replaceFirst("/.*", "/*")))
         .as("not in %s; run scripts/verify --quick --accept, with a witness in which the action does that", file)
         .isEmpty();

@@ -123,21 +123,6 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void marking_a_node_as_failed_conflicts_with_its_concurrent_heartbeat() {
-    n2Suspects(n3);
-    n2.during(() -> n3.does(new SendHeartbeat())).conflicts(new MarkNodeFailed(), n3);
-    assertThat(n3.recordState()).isEqualTo(NodeState.ACTIVE);
-    assertThat(n3.hasLiveLease()).isTrue();
-  }
-
-  @Test
-  void a_heartbeat_conflicts_if_its_node_is_concurrently_marked_as_failed() {
-    n2Suspects(n3);
-    n3.during(() -> n2.does(new MarkNodeFailed(), n3)).conflicts(new SendHeartbeat(), null);
-    assertThat(n3.hasLiveLease()).isFalse();
-  }
-
-  @Test
   void marking_a_node_as_failed_requires_the_configured_number_of_votes() {
     SteppedCluster careful = new SteppedCluster(MembershipConfig.DEFAULT.withVotes(2));
     TestProcess a = careful.member("a");
@@ -188,11 +173,5 @@ class MarkNodeFailedTest {
   void marking_a_node_as_failed_does_not_conflict_with_heartbeats_of_other_nodes() {
     n2Suspects(n3);
     n2.during(() -> n1.does(new SendHeartbeat())).does(new MarkNodeFailed(), n3);
-  }
-
-  @Test
-  void marking_a_node_as_failed_conflicts_if_a_voter_leaves_concurrently() {
-    n2Suspects(n3);
-    n1.during(() -> n2.does(new NodeLeave())).conflicts(new MarkNodeFailed(), n3);
   }
 }

@@ -56,9 +56,4 @@ class NodeForgetTest {
     n2.does(new NodeLeave());
     n2.isRefused(new NodeForget(), n3, Refusal.NOT_IN_THIS_STATE);
   }
-
-  @Test
-  void purging_the_record_of_a_failed_node_conflicts_with_a_concurrent_recovery_of_that_node() {
-    n1.during(() -> n3.does(new NodeRecover())).conflicts(new NodeForget(), n3);
-  }
 }

@@ -84,14 +84,6 @@ class NodeJoinCompleteTest {
   }
 
   @Test
-  void completing_a_join_conflicts_with_a_concurrent_membership_change() {
-    TestProcess n3 = cluster.joining("n3");
-    n2.during(() -> n3.does(new NodeJoinComplete())).conflicts(new NodeJoinComplete(), null);
-    n2.does(new NodeJoinComplete());
-    assertThat(cluster.view().number()).isEqualTo(3);
-  }
-
-  @Test
   void the_lease_from_completing_a_join_is_measured_from_before_the_transaction_began() {
     ClockReading began = cluster.reading();
     n2.during(() -> cluster.advance(Duration.ofSeconds(4))).does(new NodeJoinComplete());

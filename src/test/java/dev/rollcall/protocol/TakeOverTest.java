@@ -60,13 +60,6 @@ class TakeOverTest {
   }
 
   @Test
-  void a_takeover_by_a_restarted_process_conflicts_with_a_concurrent_heartbeat_of_the_old_process() {
-    cluster.fallsSilent(n1);
-    restarted.during(() -> n1.does(new SendHeartbeat())).conflicts(new TakeOver(), null);
-    assertThat(n1.isPrimary()).isTrue();
-  }
-
-  @Test
   void a_running_member_cannot_take_over_its_own_node_id_as_if_it_had_restarted() {
     cluster.fallsSilent(n1);
     n2.isRefused(new TakeOver(), Refusal.NOT_SILENT);

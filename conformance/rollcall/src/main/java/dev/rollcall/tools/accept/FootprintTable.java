@@ -25,8 +25,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Lists the keys that each action reads and writes, for review: an additional read can cause new conflicts. It runs
- * every enabled step in every state of the given traces, so an action needs no trace of its own. Not thread-safe.
+ * Lists the keys on which each action has a read conflict, and those that it writes. The table is for review: an
+ * additional key can cause needless conflicts, whereas {@code ConflictRule} finds a missing one. It runs every enabled
+ * step in every state of the given traces, so an action needs no trace of its own. Not thread-safe.
  */
 final class FootprintTable {
   private final Map<String, Map<Access, Set<String>>> byAction = new TreeMap<>();
@@ -87,7 +88,7 @@ final class FootprintTable {
 
   private String rows(String action) {
     return action + "\n" + row("reads in conflict:", withoutCovered(keys(action, Access.READ)))
-        + row("reads without:", keys(action, Access.SNAPSHOT_READ)) + row("writes:", keys(action, Access.WRITE));
+        + row("writes:", keys(action, Access.WRITE));
   }
 
   private static String row(String label, Set<String> keys) {
