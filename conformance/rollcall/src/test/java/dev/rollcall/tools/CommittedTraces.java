@@ -38,7 +38,7 @@ public final class CommittedTraces {
   public static List<TraceSource> ofGuards(String system, Predicate<Manifest.Configured> isAccepted, Path directory)
       throws IOException {
     RunFiles files = new RunFiles(SPEC, TRACES, directory);
-    ResultCache cache = new ResultCache(files.cacheDir(), false);
+    ResultCache cache = new ResultCache(files.cacheDir(), false, () -> true);
     List<TraceSource> traces = new ArrayList<>();
     for (GuardTraces ofModel : GuardTraces.of(system, Manifest.read(SPEC), List.of(), files, cache)) {
       if (isAccepted.test(ofModel.first())) {

@@ -38,7 +38,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 /**
  * Runs the exploration jobs of a {@link Verification}. Each job checks the implementation against every transition of
@@ -47,6 +46,7 @@ import java.util.function.Supplier;
 final class Explorations {
   private final VerifyOptions options;
   private final Systems systems;
+  private final ResultCache cache;
   private final String exploreCommand;
   private final SetPolicy policy;
   private final AtomicBoolean hasDiverged = new AtomicBoolean();
@@ -55,6 +55,7 @@ final class Explorations {
   Explorations(Plan plan) {
     this.options = plan.options();
     this.systems = plan.systems();
+    this.cache = plan.cache();
     this.exploreCommand = plan.command("explore");
     this.policy = plan.policy();
   }
@@ -64,13 +65,13 @@ final class Explorations {
       Manifest.Model model, Optional<GraphDigest> digest, ExploreOptions checks, boolean withMutants,
       ProgressListener progress) throws IOException {
     ExplorableSystem.Factory factory = systems.of(model).factory();
-    Optional<ClosedModel> read = digest.isEmpty() ? Optional.empty() : read(options, model, factory.sets());
+    Optional<ClosedModel> read = digest.isEmpty() ? Optional.empty() : read(model, factory.sets());
     // Only a full run uses several threads. With more than one, timing decides which of several symmetric states is
     // explored, and so which states are sampled.
     int threads = policy.isExhaustive() ? Math.min(model.workers(), options.threads()) : 1;
     List<Variant> mutants = withMutants ? systems.of(model).variants() : List.of();
     Optional<String> key = read.map(closed -> graphKey(model, digest.orElseThrow(), closed, checks, mutants));
-    Optional<JobFindings.Explored> cached = key.flatMap(hash -> options.cache().find(hash, JobFindings.Explored.class));
+    Optional<JobFindings.Explored> cached = key.flatMap(hash -> cache.find(hash, JobFindings.Explored.class));
     if (cached.isPresent()) {
       reused.add(model.name());
       return cached.get();
@@ -80,7 +81,7 @@ final class Explorations {
     JobFindings.Explored found = findingOf(model, digest, explored.exploration(), explored.contradiction());
     // Only an exploration without TLC has a digest.
     if (key.isPresent() && found.problems().isEmpty() && explored.exploration().digest().equals(digest)) {
-      options.cache().put(key.get(), found);
+      cache.put(key.get(), found);
     }
     return found;
   }
@@ -165,10 +166,8 @@ final class Explorations {
    * the model can be explored only in lockstep with a running TLC. The data is cached until the spec changes, because
    * loading a small model is slower than exploring it.
    */
-  static Optional<ClosedModel> read(VerifyOptions options, Manifest.Model model, Set<String> sets) throws IOException {
-    ResultCache cache = options.cache();
-    Supplier<String> current = () -> new CacheKeys(options.specDir()).of(model, "as it is read", new TreeSet<>(sets));
-    String key = current.get();
+  Optional<ClosedModel> read(Manifest.Model model, Set<String> sets) throws IOException {
+    String key = new CacheKeys(options.specDir()).of(model, "as it is read", new TreeSet<>(sets));
     Optional<String> cached = cache.find(key, String.class);
     if (cached.isPresent()) {
       try (ItfReader trace = ItfReader.of(model.name(), cached.get())) {
@@ -176,9 +175,8 @@ final class Explorations {
       }
     }
     Optional<ClosedModel> read = ModelExploration.read(options.specDir(), model, sets);
-    // Do not cache the model if the spec was edited while TLC was reading it.
     if (read.isPresent()) {
-      cache.putIfUnedited(key, current, textOf(read.get()));
+      cache.put(key, textOf(read.get()));
     }
     return read;
   }

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Fails a {@link Verification} if a guard is untested. There are three rules:
@@ -92,9 +91,8 @@ final class GuardEvidence {
 
   private List<Problem> missingRefusals(Manifest.Witness witness, List<Refusal> refusals, Path file)
       throws IOException {
-    Supplier<String> key = () -> new CacheKeys(options.specDir()).of(witness, refusals.toString(), file);
-    String before = key.get();
-    if (options.cache().find(before, Shown.class).isPresent()) {
+    String key = new CacheKeys(options.specDir()).of(witness, refusals.toString(), file);
+    if (plan.cache().find(key, Shown.class).isPresent()) {
       return List.of();
     }
     Trace trace = ItfReader.readAll(file);
@@ -106,7 +104,7 @@ final class GuardEvidence {
                 + Manifest.FILE + ".")))
         .toList());
     if (missing.isEmpty()) {
-      options.cache().putIfUnedited(before, key, new Shown(witness.name()));
+      plan.cache().put(key, new Shown(witness.name()));
     }
     return missing;
   }

@@ -31,10 +31,12 @@ final class MissingCode {
 
   private final VerifyOptions options;
   private final Systems systems;
+  private final Explorations explorations;
 
-  MissingCode(VerifyOptions options, Systems systems) {
-    this.options = options;
-    this.systems = systems;
+  MissingCode(Plan plan) {
+    this.options = plan.options();
+    this.systems = plan.systems();
+    this.explorations = new Explorations(plan);
   }
 
   /**
@@ -69,7 +71,7 @@ final class MissingCode {
   private Optional<String> missingIn(Manifest.Model model, List<String> edited) throws IOException {
     ExplorableSystem.Factory factory = systems.of(model).factory();
     try {
-      return Explorations.read(options, model, factory.sets())
+      return explorations.read(model, factory.sets())
           .flatMap(read -> missingActions(model, read, edited).or(() -> missingVariables(read, factory)));
     } catch (SpecErrorException | UnreplayableTraceException e) {
       // The model's own jobs report these errors, with more context.

@@ -5,6 +5,7 @@ import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.jobs.Problem;
+import dev.rollcall.conformance.verify.jobs.WatchedInputs;
 import dev.rollcall.conformance.verify.plan.Port;
 import dev.rollcall.conformance.verify.plan.SpecEdits;
 import java.io.IOException;
@@ -15,8 +16,8 @@ import java.util.Optional;
 final class PortPlan extends Plan {
   private final Port port;
 
-  PortPlan(VerifyOptions options, Systems systems, Scope scope, Port port) throws IOException {
-    super(options, systems, scope, SpecEdits.in(scope, options.set(), options.specDir()));
+  PortPlan(VerifyOptions options, Systems systems, Scope scope, Port port, WatchedInputs inputs) throws IOException {
+    super(options, systems, scope, SpecEdits.in(scope, options.set(), options.specDir()), inputs);
     this.port = port;
   }
 

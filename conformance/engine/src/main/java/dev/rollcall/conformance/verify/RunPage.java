@@ -32,6 +32,7 @@ import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.verify.answer.PropertyComments;
 import dev.rollcall.conformance.verify.jobs.CacheKeys;
 import dev.rollcall.conformance.verify.jobs.ResultCache;
+import dev.rollcall.conformance.verify.jobs.WatchedInputs;
 import dev.rollcall.conformance.verify.plan.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,7 +112,9 @@ public final class RunPage {
     List<String> names = verdict.path("scope").path("names").valueStream().map(JsonNode::asText).toList();
     Manifest selected = Scope.of(names, manifest, specDir).selected();
     if (verdict.get("verified").asBoolean()) {
-      addGraphs(selected, new ResultCache(files.cacheDir(), false));
+      WatchedInputs inputs = new WatchedInputs(files);
+      inputs.watchConfigurations(selected);
+      addGraphs(selected, new ResultCache(files.cacheDir(), false, inputs::areUnmodified));
     } else {
       // Ignore failure traces that earlier runs left behind.
       Instant begun = ended.minus(Duration.ofMillis((long) (1000 * verdict.get("seconds").asDouble()) + 1000));

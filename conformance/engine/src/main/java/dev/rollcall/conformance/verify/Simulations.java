@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 final class Simulations {
   private final VerifyOptions options;
   private final Scope scope;
+  private final ResultCache cache;
   private final BiFunction<String, Integer, Progress> progress;
   private final Problems problems;
   private final Consumer<StageResult> stageListener;
@@ -42,6 +43,7 @@ final class Simulations {
       Consumer<StageResult> stageListener) {
     this.options = plan.options();
     this.scope = plan.scope();
+    this.cache = plan.cache();
     this.progress = progress;
     this.problems = problems;
     this.stageListener = stageListener;
@@ -63,7 +65,6 @@ final class Simulations {
   }
 
   private void simulate(SimulationStage stage, List<Path> witnesses, VerdictBuilder verdict) throws IOException {
-    ResultCache cache = options.cache();
     Supplier<String> key = () -> new CacheKeys(options.specDir())
         .withCodeAndSpec(stage.name(), options.set(), scope.wholeSystems(), Hash.of(witnesses.toArray()));
     String before = key.get();
@@ -76,7 +77,10 @@ final class Simulations {
       problems.add(Problem.Kind.DIVERGED.of(stage.name(), stage.name() + ": " + result.failure().get()));
       return;
     }
-    cache.putIfUnedited(before, key, new PassedStage(result.row(), result.missed(), result.taken()));
+    // The key covers every file in the spec's directory, and not only the watched inputs.
+    if (before.equals(key.get())) {
+      cache.put(before, new PassedStage(result.row(), result.missed(), result.taken()));
+    }
     passed.add(result);
     MissedWitnesses missed = new MissedWitnesses(options.tracesDir(), stage.name(), scope, result.missed());
     problems.add(missed.unexplained(SimulationStage.IMPOSSIBLE));

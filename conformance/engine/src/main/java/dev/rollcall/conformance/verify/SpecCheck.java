@@ -63,7 +63,7 @@ final class SpecCheck {
     }
     areEditsChecked = true;
     List<Manifest.Configured> edited = roots().filter(entry -> plan.edits().mayAffect(entry.module())).toList();
-    ResultCache cache = options.cache();
+    ResultCache cache = plan.cache();
     CacheKeys keys = new CacheKeys(options.specDir());
     String key = Hash.of("no omissions", keys.ofAllModules(), edited.stream().map(keys::of).toList(),
         simulations.stream().map(SimulationStage::name).toList());

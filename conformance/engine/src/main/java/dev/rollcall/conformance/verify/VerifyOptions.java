@@ -1,7 +1,6 @@
 package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.ModelSet;
-import dev.rollcall.conformance.verify.jobs.ResultCache;
 import dev.rollcall.conformance.verify.plan.RunFiles;
 import java.nio.file.Path;
 
@@ -61,9 +60,5 @@ public record VerifyOptions(
 
   RunFiles files() {
     return new RunFiles(specDir, tracesDir, outDir);
-  }
-
-  ResultCache cache() {
-    return new ResultCache(keptDir(), fresh);
   }
 }

@@ -7,6 +7,8 @@ import dev.rollcall.conformance.model.DoorSpec;
 import dev.rollcall.conformance.model.ModelSet;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -19,7 +21,8 @@ class ClosedModelCacheTest {
   private Optional<ClosedModel> read(DoorSpec door) throws IOException {
     VerifyOptions options =
         new VerifyOptions(door.directory(), temp, temp.resolve("out"), ModelSet.QUICK, 1, 1, "rollcall", false, false);
-    return Explorations.read(options, door.small(), Set.of("1..MaxUses"));
+    Systems systems = new Systems(Map.of("door", DoorVerification.CORRECT));
+    return new Explorations(Plan.choose(options, systems, List.of())).read(door.small(), Set.of("1..MaxUses"));
   }
 
   @Test

@@ -262,4 +262,20 @@ class ModuleVerificationTest {
     assertThat(run(1, "verify", "--exec", "sh \"" + script + '"')).contains("edited during this run");
     assertThat(verdict().answer().kind()).isEqualTo("inconsistent");
   }
+
+  @Test
+  void a_module_that_is_set_aside_and_restored_during_the_run_is_checked_again() throws IOException {
+    Path starts = temp.resolve("starts");
+    Path script = Files.writeString(temp.resolve("stash.sh"), """
+        [ -e "$1" ] || { mv "$2" "$2.aside"; mv "$2.aside" "$2"; }
+        echo >>"$1"
+        exec\s""" + program("none"));
+    String command = "sh \"%s\" \"%s\" \"%s\"".formatted(script, starts, spec);
+    run(0, "verify", "--exec", command);
+    int disturbed = Files.readAllLines(starts).size();
+
+    Files.writeString(starts, "");
+    run(0, "verify", "--exec", command);
+    assertThat(disturbed).isEqualTo(2 * Files.readAllLines(starts).size());
+  }
 }

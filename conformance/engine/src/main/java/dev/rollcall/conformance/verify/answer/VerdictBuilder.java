@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * checks nothing, and reads and writes no file. Not thread-safe.
  */
 public final class VerdictBuilder {
-  private final long startNanos = System.nanoTime();
+  private final long startNanos;
   private final ModelSet set;
   private final long seed;
   private final Checkout checkout;
@@ -51,9 +51,19 @@ public final class VerdictBuilder {
 
   /** Starts the run's clock. */
   public VerdictBuilder(ModelSet set, long seed, Checkout checkout) {
+    this(set, seed, checkout, System.nanoTime());
+  }
+
+  private VerdictBuilder(ModelSet set, long seed, Checkout checkout, long startNanos) {
+    this.startNanos = startNanos;
     this.set = set;
     this.seed = seed;
     this.checkout = checkout;
+  }
+
+  /** Returns a builder without results for a run that starts again. Its clock continues. */
+  public VerdictBuilder restarted() {
+    return new VerdictBuilder(set, seed, checkout, startNanos);
   }
 
   /** @param taken the number of transitions of each action */

@@ -45,7 +45,7 @@ public final class Meanings {
   }
 
   private Meaning load(Manifest.Configured entry) throws IOException {
-    return cache.findOrCompute(() -> key(entry), Meaning.class,
+    return cache.findOrCompute(key(entry), Meaning.class,
         () -> Tlc.evaluate(entry.runIn(specDir), Evaluator::meaning));
   }
 

@@ -48,7 +48,7 @@ public final class Overwrites {
 
   private Goals load(Manifest.Model model) {
     try {
-      return cache.findOrCompute(() -> new CacheKeys(specDir).of(model, "overwrites"), Goals.class,
+      return cache.findOrCompute(new CacheKeys(specDir).of(model, "overwrites"), Goals.class,
           () -> excludedBy(Tlc.read(model.runIn(specDir))));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write to the result cache", e);

@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Derives a trace for each guard from the counterexample of its spec mutant. The unmutated spec takes the same steps up
@@ -71,13 +70,12 @@ public final class GuardTraces {
 
   /** Writes the traces, unless they are current, and returns their files. */
   public List<Path> export() throws IOException {
-    Supplier<String> key = () -> new CacheKeys(files.specDir()).of(first(), "guard traces", counterexamples.toString());
-    String before = key.get();
+    String key = new CacheKeys(files.specDir()).of(first(), "guard traces", counterexamples.toString());
     Optional<Written> cached =
-        cache.find(before, Written.class).filter(earlier -> earlier.traces.equals(hashOf(earlier.mutants)));
+        cache.find(key, Written.class).filter(earlier -> earlier.traces.equals(hashOf(earlier.mutants)));
     Written written = cached.orElseGet(() -> Tlc.evaluate(first().runIn(files.specDir()), this::write));
     if (cached.isEmpty()) {
-      cache.putIfUnedited(before, key, written);
+      cache.put(key, written);
     }
     return written.mutants.stream().map(files::guardTrace).toList();
   }

@@ -39,6 +39,7 @@ public final class Problems {
   private boolean areModelsChecked;
   private boolean isAborted;
   private boolean isCutShort;
+  private boolean isCancelled;
 
   /** @param listener receives each problem as soon as it is found */
   public Problems(boolean failFast, Consumer<String> listener) {
@@ -52,16 +53,17 @@ public final class Problems {
 
   /** Adds a check's problems, unless the run is stopping: the failures of cancelled checks are meaningless. */
   public synchronized void add(Collection<Problem> found) {
-    if (shouldStop()) {
-      return;
+    if (!shouldStop()) {
+      found.forEach(this::report);
     }
-    for (Problem problem : found) {
-      listener.accept(problem.text());
-      if (problem.kind() != Kind.OUTDATED && !hasAnyUpTo(problem.kind())) {
-        causeListener.accept(problem.text());
-      }
-      all.add(problem);
+  }
+
+  private synchronized void report(Problem problem) {
+    listener.accept(problem.text());
+    if (problem.kind() != Kind.OUTDATED && !hasAnyUpTo(problem.kind())) {
+      causeListener.accept(problem.text());
     }
+    all.add(problem);
   }
 
   public void add(Problem problem) {
@@ -72,6 +74,22 @@ public final class Problems {
   public synchronized void abort(Problem problem) {
     add(problem);
     isAborted = true;
+  }
+
+  /** Stops a run whose inputs were modified, unless it is already stopping. It may start again, so this is silent. */
+  public synchronized void cancel() {
+    isCancelled |= !shouldStop();
+  }
+
+  public synchronized boolean isCancelled() {
+    return isCancelled;
+  }
+
+  /** Fails a cancelled run that does not start again. */
+  public synchronized void failIfCancelled(Problem problem) {
+    if (isCancelled) {
+      report(problem);
+    }
   }
 
   /** Ends a fail-fast run if it has any problem, including missing evidence, which normally does not stop it. */
@@ -100,16 +118,27 @@ public final class Problems {
   }
 
   /**
-   * Returns whether the run has found the root cause and must skip all remaining checks. Once true, the result
-   * never changes.
+   * Returns whether the run has found the root cause or is cancelled, and must skip all remaining checks. Once true,
+   * the result never changes.
    */
   public synchronized boolean shouldStop() {
-    return isAborted || isCutShort || (isFailingFast()
+    return isCancelled || isAborted || isCutShort || (isFailingFast()
         && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVABLE) ? areModelsChecked : !awaitsProof)));
+  }
+
+  /**
+   * Returns whether the run ends without waiting for its running jobs. A cancelled run waits, because they write to the
+   * same files as its next attempt.
+   */
+  public synchronized boolean abandonsJobs() {
+    return !isCancelled && shouldStop();
   }
 
   /** Returns the verdict's note on a run that has stopped. */
   public synchronized Verdict.NotRun whyStopped() {
+    if (isCancelled) {
+      return new Verdict.NotRun("the rest", "its inputs were modified");
+    }
     return new Verdict.NotRun("the rest", isAborted ? "it needs an implementation of every action and variable"
         : "the first problem ended the run; --no-fail-fast continues");
   }
@@ -126,7 +155,7 @@ public final class Problems {
 
   /** Returns whether every check so far has passed, although generated files may be outdated. */
   public synchronized boolean everythingHolds() {
-    return !hasAnyUpTo(Kind.UNTESTED);
+    return !isCancelled && !hasAnyUpTo(Kind.UNTESTED);
   }
 
   /**

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -26,37 +27,33 @@ public final class ResultCache {
 
   private final Path directory;
   private final boolean isFresh;
+  private final BooleanSupplier areInputsUnmodified;
   private final int capacity;
 
-  /** @param isFresh whether every lookup misses, although results are still stored */
-  public ResultCache(Path directory, boolean isFresh) {
-    this(directory, isFresh, MAX_RESULTS);
+  /**
+   * @param isFresh whether every lookup misses, although results are still stored
+   * @param areInputsUnmodified asked before each result is stored. If false, the result may not belong to its key, and
+   *     is discarded
+   */
+  public ResultCache(Path directory, boolean isFresh, BooleanSupplier areInputsUnmodified) {
+    this(directory, isFresh, areInputsUnmodified, MAX_RESULTS);
   }
 
-  public ResultCache(Path directory, boolean isFresh, int capacity) {
+  ResultCache(Path directory, boolean isFresh, BooleanSupplier areInputsUnmodified, int capacity) {
     this.directory = directory;
     this.isFresh = isFresh;
+    this.areInputsUnmodified = areInputsUnmodified;
     this.capacity = capacity;
   }
 
-  /**
-   * Returns the cached result, or computes it. A new result is stored only if no edit changed its key in the meantime.
-   */
-  public <T> T findOrCompute(Supplier<String> key, Class<T> type, Supplier<T> computation) throws IOException {
-    String hash = key.get();
+  /** Returns the cached result, or computes and stores it. */
+  public <T> T findOrCompute(String hash, Class<T> type, Supplier<T> computation) throws IOException {
     Optional<T> cached = find(hash, type);
     T result = cached.orElseGet(computation);
     if (cached.isEmpty()) {
-      putIfUnedited(hash, key, result);
-    }
-    return result;
-  }
-
-  /** Stores a result, unless an edit has changed its key since {@code hash} was computed from it. */
-  public void putIfUnedited(String hash, Supplier<String> key, Object result) throws IOException {
-    if (hash.equals(key.get())) {
       put(hash, result);
     }
+    return result;
   }
 
   public <T> Optional<T> find(String hash, Class<T> type) {
@@ -78,6 +75,9 @@ public final class ResultCache {
   }
 
   public void put(String hash, Object result) throws IOException {
+    if (!areInputsUnmodified.getAsBoolean()) {
+      return;
+    }
     String json = JSON.writeValueAsString(result);
     Path written = Files.createTempFile(Files.createDirectories(directory), "new", "");
     Files.write(written, List.of(Hash.of(json), json));

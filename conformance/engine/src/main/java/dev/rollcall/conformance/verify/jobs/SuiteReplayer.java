@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Replays suites of traces on an implementation, and reports the shortest divergence in full. Not thread-safe. */
@@ -98,19 +97,18 @@ public final class SuiteReplayer {
   /**
    * Like {@link #run}, but reuses and caches a pass.
    *
-   * @param key hashes the traces, the code and the store; it is computed again to detect an edit during the replay
+   * @param key hashes the traces, the code and the store
    */
   public List<Problem> runOrReuse(String name, String note, List<TraceSource> traces, Progress progress,
-      ResultCache cache, Supplier<String> key) throws IOException, InterruptedException {
-    String before = key.get();
-    Optional<Passed> cached = cache.find(before, Passed.class);
+      ResultCache cache, String key) throws IOException, InterruptedException {
+    Optional<Passed> cached = cache.find(key, Passed.class);
     if (cached.isPresent()) {
       reused.add(name);
       return finish(name, note, cached.get().summary(), progress);
     }
     ReplaySuite.Summary summary = replayAll(name, traces, progress);
     if (summary.passed()) {
-      cache.putIfUnedited(before, key, Passed.of(summary));
+      cache.put(key, Passed.of(summary));
     }
     return finish(name, note, summary, progress);
   }

@@ -136,6 +136,7 @@ public final class Port implements ExplorableSystem.Factory {
             : " checks only the specification, so it cannot verify a port"));
       }
     }
+    skippedWitnesses.clear();
     List<Manifest.Witness> witnesses = new ArrayList<>();
     for (Manifest.Witness witness : applicable(all.witnesses())) {
       Path file = new WitnessFiles(tracesDir).file(witness);

@@ -31,7 +31,7 @@ class OverwritesTest {
   void a_variable_is_overwritten_only_if_no_branch_uses_its_old_value(@TempDir Path temp) {
     DoorSpec door = DoorSpec.in(temp).replacing("Door.tla", "Next ==",
         ACTIONS + "Next == %s \\/ %s \\/".formatted(String.join(" \\/ ", OVERWRITING), String.join(" \\/ ", OTHERS)));
-    ResultCache cache = new ResultCache(temp.resolve("out"), false);
+    ResultCache cache = new ResultCache(temp.resolve("out"), false, () -> true);
     for (String run : List.of("fresh", "cached")) {
       Overwrites overwrites = new Overwrites(door.directory(), cache, door.manifest());
       assertThat(OVERWRITING).as(run)

@@ -61,7 +61,7 @@ class TheoremEvidenceTest {
   private List<TheoremRow> rows(Map<String, Collection<String>> run, String... theorems) throws IOException {
     write("Counter.tla", MODULE.formatted("Counter", "THEOREM " + String.join("\nTHEOREM ", theorems)));
     Manifest manifest = Manifest.read(spec);
-    Meanings meanings = new Meanings(spec, new ResultCache(out, false));
+    Meanings meanings = new Meanings(spec, new ResultCache(out, false, () -> true));
     return new TheoremEvidence(spec, manifest, manifest, meanings, run)
         .rows((theorem, reason) -> unchecked.add(theorem + ": " + reason));
   }

@@ -31,18 +31,22 @@ class ResultCacheTest {
   @TempDir
   private Path temp;
 
+  private static ResultCache cacheIn(Path directory) {
+    return new ResultCache(directory, false, () -> true);
+  }
+
   @Test
   void a_cached_result_is_read_back_unchanged() throws IOException {
-    new ResultCache(temp.resolve("new"), false).put("a1", MODEL);
-    assertThat(new ResultCache(temp.resolve("new"), false).find("a1", JobFindings.Model.class)).contains(MODEL);
-    assertThat(new ResultCache(temp.resolve("new"), false).find("b2", JobFindings.Model.class)).isEmpty();
-    new ResultCache(temp, false).put("c3", EXPLORED);
-    assertThat(new ResultCache(temp, false).find("c3", JobFindings.Explored.class)).contains(EXPLORED);
+    cacheIn(temp.resolve("new")).put("a1", MODEL);
+    assertThat(cacheIn(temp.resolve("new")).find("a1", JobFindings.Model.class)).contains(MODEL);
+    assertThat(cacheIn(temp.resolve("new")).find("b2", JobFindings.Model.class)).isEmpty();
+    cacheIn(temp).put("c3", EXPLORED);
+    assertThat(cacheIn(temp).find("c3", JobFindings.Explored.class)).contains(EXPLORED);
   }
 
   @Test
   void a_corrupt_cache_file_is_a_miss_and_can_be_replaced() throws IOException {
-    ResultCache results = new ResultCache(temp, false);
+    ResultCache results = cacheIn(temp);
     results.put("a1", MODEL);
     String whole = Files.readString(temp.resolve("a1"));
     for (String damaged : List.of("", whole.substring(0, whole.length() / 2), whole.replace("1.25", "1.26"),
@@ -58,7 +62,7 @@ class ResultCacheTest {
 
   @Test
   void the_least_recently_used_result_is_evicted_first() throws IOException {
-    ResultCache results = new ResultCache(temp, false, 2);
+    ResultCache results = new ResultCache(temp, false, () -> true, 2);
     for (String hash : List.of("a1", "b2", "c3")) {
       results.put(hash, MODEL);
       Files.setLastModifiedTime(temp.resolve(hash), FileTime.fromMillis(hash.charAt(0) * 1000L));
@@ -70,16 +74,16 @@ class ResultCacheTest {
 
   @Test
   void a_fresh_cache_computes_again_and_stores_the_result() throws IOException {
-    ResultCache results = new ResultCache(temp, false);
+    ResultCache results = cacheIn(temp);
     results.put("a1", "old");
-    assertThat(new ResultCache(temp, true).findOrCompute(() -> "a1", String.class, () -> "new")).isEqualTo("new");
-    assertThat(results.findOrCompute(() -> "a1", String.class, () -> "unused")).isEqualTo("new");
+    assertThat(new ResultCache(temp, true, () -> true).findOrCompute("a1", String.class, () -> "new")).isEqualTo("new");
+    assertThat(results.findOrCompute("a1", String.class, () -> "unused")).isEqualTo("new");
   }
 
   @Test
-  void a_result_is_not_stored_if_its_key_changed_meanwhile() throws IOException {
-    ResultCache results = new ResultCache(temp, false);
-    results.findOrCompute(List.of("a1", "b2").iterator()::next, String.class, () -> "mixed");
-    assertThat(List.of("a1", "b2")).allMatch(hash -> results.find(hash, String.class).isEmpty());
+  void a_result_is_not_stored_once_an_input_was_modified() throws IOException {
+    ResultCache results = new ResultCache(temp, false, () -> false);
+    assertThat(results.findOrCompute("a1", String.class, () -> "mixed")).isEqualTo("mixed");
+    assertThat(results.find("a1", String.class)).isEmpty();
   }
 }

@@ -1,0 +1,71 @@
+package dev.rollcall.conformance.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FileStampsTest {
+  @TempDir
+  private Path temp;
+  private Path module;
+
+  @BeforeEach
+  void writeModule() throws IOException {
+    module = Files.writeString(temp.resolve("A.tla"), "old");
+  }
+
+  /** Waits until the file system's clock, which is coarse, has passed the time of all earlier writes. */
+  private void awaitTick() throws IOException {
+    Path clock = temp.resolve("clock");
+    FileTime start = Files.getLastModifiedTime(Files.writeString(clock, "tick"));
+    while (Files.getLastModifiedTime(Files.writeString(clock, "tick")).equals(start)) {
+      Thread.onSpinWait();
+    }
+  }
+
+  @Test
+  void reading_a_file_or_writing_another_is_no_modification() throws IOException {
+    FileStamps stamps = new FileStamps(() -> ModuleFiles.in(temp));
+    awaitTick();
+    Files.writeString(temp.resolve("notes.txt"), Files.readString(module));
+    assertThat(stamps.modified()).isEmpty();
+  }
+
+  @Test
+  void an_edit_is_detected_after_the_text_and_the_modification_time_were_restored() throws IOException {
+    FileTime modified = Files.getLastModifiedTime(module);
+    FileStamps stamps = new FileStamps(() -> List.of(module));
+    awaitTick();
+    Files.writeString(module, "new");
+    Files.setLastModifiedTime(Files.writeString(module, "old"), modified);
+    assertThat(stamps.modified()).containsExactly(module);
+  }
+
+  @Test
+  void added_and_deleted_files_are_detected() throws IOException {
+    FileStamps stamps = new FileStamps(() -> ModuleFiles.in(temp));
+    Path renamed = Files.move(module, temp.resolve("B.tla"));
+    assertThat(stamps.modified()).containsExactly(module, renamed);
+  }
+
+  @Test
+  void a_link_is_modified_if_it_is_created_again_or_its_target_is_written() throws IOException {
+    Path link = Files.createSymbolicLink(temp.resolve("B.tla"), module);
+    FileStamps ofLink = new FileStamps(() -> List.of(link));
+    awaitTick();
+    Files.delete(link);
+    Files.createSymbolicLink(link, module);
+    assertThat(ofLink.modified()).containsExactly(link);
+
+    FileStamps ofTarget = new FileStamps(() -> List.of(link));
+    Files.writeString(module, "old");
+    assertThat(ofTarget.modified()).containsExactly(link);
+  }
+}
