@@ -59,6 +59,11 @@ public final class StoredCounterexamples {
     return file;
   }
 
+  /** Returns the names of the mutants that have a counterexample, sorted. */
+  public List<String> mutants() {
+    return steps.keySet().stream().sorted().toList();
+  }
+
   public Optional<List<String>> of(String mutant) {
     return Optional.ofNullable(steps.get(mutant));
   }

@@ -2,6 +2,7 @@ package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Refusal;
+import dev.rollcall.conformance.model.RequiredMutants;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Verdict;
@@ -22,13 +23,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Fails a {@link Verification} if a guard is untested. There are three rules:
+ * Fails a {@link Verification} if a guard or a property is untested. There are four rules:
  *
  * <ol>
  *   <li>Each witness still shows the {@link Refusal refusals} that it declares.
- *   <li>Each guard of an edited action has a spec mutant.
+ *   <li>Each guard of an edited action has a spec mutant. {@link RequiredMutants} can extend this to all actions.
  *   <li>After an edit, a trace kills each implementation mutant that lacks a guard. This also applies to unedited
  *       actions, because an edit can change the only trace that killed a mutant.
+ *   <li>Each property of the modules that {@link RequiredMutants} lists has a spec mutant that violates it.
  * </ol>
  */
 final class GuardEvidence {
@@ -60,10 +62,11 @@ final class GuardEvidence {
 
   void requireTested() throws IOException, InterruptedException {
     JobFindings found = jobs.findings();
+    RequiredMutants required = RequiredMutants.in(options.specDir());
     List<String> withoutMutant = advice.unmatched().apply(scope.whole()).stream().filter(this::isInScope)
-        .filter(guard -> plan.edits().changes().stream().anyMatch(change -> guard.startsWith(change.name() + ".")))
-        .toList();
+        .filter(guard -> required.ofGuards() || isOfEditedAction(guard)).toList();
     withoutMutant.forEach(guard -> problems.add(missingSpecMutant(guard, found)));
+    requireMutantsOfProperties(required);
     if (!problems.allows(Activity.EVIDENCE)) {
       return;
     }
@@ -76,6 +79,21 @@ final class GuardEvidence {
       } catch (UnreplayableTraceException e) {
         problems.add(plan.unreplayable("", e));
       }
+    }
+  }
+
+  private boolean isOfEditedAction(String guard) {
+    return plan.edits().changes().stream().anyMatch(change -> guard.startsWith(change.name() + "."));
+  }
+
+  private void requireMutantsOfProperties(RequiredMutants required) {
+    List<String> systems = plan.fullyCheckedSystems();
+    List<Manifest.Model> models =
+        scope.whole().models().stream().filter(model -> systems.contains(model.system())).toList();
+    for (String property : required.propertiesWithoutMutant(models, scope.whole().mutants(), options.specDir())) {
+      problems.add(Kind.WEAK_SPEC.of("", "no spec mutant violates the property " + property
+          + "\nAdd a mutant that violates it to \"mutants\" in " + Manifest.FILE + ":\n{\"name\": \"ACTION.GUARD\", "
+          + "\"drops\": \"FORMULA\", \"module\": ..., \"cfg\": ..., \"violates\": \"PROPERTY\"}"));
     }
   }
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.model.BadManifestException;
 import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.RequiredMutants;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.ItfReader;
@@ -19,6 +21,8 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that each guard stays tested: by the refusals of witnesses, and by the counterexamples of spec mutants. */
 class GuardEvidenceTest extends DoorVerification {
@@ -77,6 +81,61 @@ class GuardEvidenceTest extends DoorVerification {
     declare("Acquire", "holder = {}");
 
     assertOnlyProblem(verification(CODE).run(), "the spec has no such step");
+  }
+
+  private void require(String fields) {
+    door.replacing("models.json", "\"models\":", fields + ", \"models\":");
+  }
+
+  @Test
+  void a_deleted_mutant_and_a_property_without_one_are_listed_together_if_the_manifest_requires_them()
+      throws Exception {
+    keepOneSpecMutant();
+    unmatched = List.of("Acquire.limit");
+    assertThat(verification(CODE).run().problems()).isEmpty();
+
+    require("\"guardsNeedMutants\": true, \"propertiesNeedMutants\": [\"Door\"]");
+
+    assertThat(verification(CODE).accept().answer().text()).startsWith("Evidence is missing:\n")
+        .contains("- no property is shown to need the guard Acquire.limit\n",
+            "- no spec mutant violates the property UsesAreLimited (Door.tla)\n",
+            "- no spec mutant violates the property UsesNeverFall (Door.tla)\n")
+        .doesNotContain("MutualExclusion", "Init");
+  }
+
+  @Test
+  @Tag("slow")
+  void the_deletion_of_a_mutant_that_no_rule_needs_fails_the_run_until_it_is_accepted() throws Exception {
+    verification(CORRECT).accept();
+    keepOneSpecMutant();
+    assertThat(verification(CORRECT).run().problems()).isEmpty();
+
+    require("\"guardsNeedMutants\": true");
+
+    String claim = "Claim: dropped the spec mutant Acquire.limit from models.json";
+    assertThat(verification(CORRECT).run().answer().text()).contains(claim).endsWith("To accept it: ACCEPT");
+    assertThat(verification(CORRECT).accept().answer().text()).contains(claim, "counterexamples.json");
+    assertThat(verification(CORRECT).run().problems()).isEmpty();
+  }
+
+  @Test
+  void a_mutant_does_not_count_for_a_property_of_the_same_name_in_another_module() throws IOException {
+    door.with("Gate.tla", Files.readString(door.file("Door.tla")).replace("MODULE Door", "MODULE Gate"))
+        .replacing("models.json", "\"Acquire.free\", \"module\": \"Door\"", "\"Acquire.free\", \"module\": \"Gate\"");
+    Manifest manifest = door.manifest();
+
+    assertThat(new RequiredMutants(false, List.of("Door"))
+        .propertiesWithoutMutant(manifest.models(), manifest.mutants(), door.directory()))
+        .containsExactly("MutualExclusion (Door.tla)", "UsesNeverFall (Door.tla)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "[\"Dor\"]"})
+  void the_modules_whose_properties_need_mutants_must_exist(String value) {
+    require("\"propertiesNeedMutants\": " + value);
+
+    assertThatThrownBy(door::manifest).isInstanceOf(BadManifestException.class)
+        .hasMessageContaining("\"propertiesNeedMutants\" is " + value + "; it must be a list of modules");
   }
 
   @Test

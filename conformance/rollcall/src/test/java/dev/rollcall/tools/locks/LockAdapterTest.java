@@ -3,7 +3,6 @@ package dev.rollcall.tools.locks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
 import dev.rollcall.conformance.report.Progress;
@@ -27,15 +26,6 @@ class LockAdapterTest {
       throws IOException, InterruptedException {
     assertThat(CodeMutants.run(SPECS, "locks", LockImplementation.withMutants(), List.of(), 1, Progress.NONE))
         .isNotEmpty().allMatch(Verdict.MutantRow::killed);
-  }
-
-  @Test
-  @Tag("slow")
-  void each_lock_property_is_violated_by_a_specification_mutant() {
-    Manifest manifest = Manifest.read(SPECS);
-    assertThat(manifest.models().stream().filter(model -> model.system().equals("locks"))
-        .flatMap(model -> model.config(SPECS).properties().stream()))
-        .isNotEmpty().isSubsetOf(manifest.mutants().stream().map(Manifest.Mutant::violates).toList());
   }
 
   @Test

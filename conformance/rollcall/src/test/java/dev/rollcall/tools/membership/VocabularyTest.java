@@ -13,14 +13,11 @@ import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterEx
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
 import dev.rollcall.conformance.trace.TraceStream;
 import dev.rollcall.conformance.trace.Value;
-import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.tools.CommittedTraces;
 import dev.rollcall.tools.migration.MigrationFactory;
-import dev.rollcall.tools.mutants.MigrationMutants;
-import dev.rollcall.tools.mutants.ProductionMutants;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that the specification, the implementation and the manual name the same actions, guards and properties. */
+/** Tests that the specification, the implementation and the manual name the same actions and properties. */
 class VocabularyTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
   private static final Manifest MANIFEST = Manifest.read(SPECS);
@@ -99,15 +96,6 @@ class VocabularyTest {
     try (ClosedSystem system = start("membership")) {
       assertThatThrownBy(() -> system.perform(action, Map.of())).isInstanceOf(UnknownActionException.class);
     }
-  }
-
-  @Test
-  void every_guard_of_the_implementation_has_a_specification_mutant() {
-    List<String> ofSpec = MANIFEST.mutants().stream().map(Manifest.Mutant::name).toList();
-    assertThat(
-        Stream.of(ProductionMutants.all(), MigrationMutants.all(), MigrationMutants.ofElections()).flatMap(List::stream)
-            .filter(Implementation.Mutant::replayable).map(Implementation.Mutant::name))
-        .as("mutants of the specification in tla/models.json").isSubsetOf(ofSpec);
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.model.RequiredMutants;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.tools.accept.DefaultConfigurations;
 import java.io.IOException;
@@ -69,6 +70,12 @@ class StockTlcTest {
   void a_verification_requires_evidence_for_each_theorem() {
     assertThat(manifest.theoremsNeedEvidence()).isTrue();
     assertThat(manifest.actionsNeedEvidence()).isTrue();
+  }
+
+  @Test
+  void a_verification_requires_mutants_of_guards_and_properties() throws IOException {
+    assertThat(RequiredMutants.in(SPEC)).isEqualTo(
+        new RequiredMutants(true, List.of("MembershipProperties", "ActorProperties", "Locks", "WaitQueue")));
   }
 
   @Test
