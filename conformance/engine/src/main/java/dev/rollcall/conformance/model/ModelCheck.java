@@ -11,12 +11,14 @@ import dev.rollcall.conformance.tlc.Distributed.DistributedRun;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -52,6 +54,17 @@ public final class ModelCheck {
 
     public boolean passed() {
       return problems().isEmpty();
+    }
+
+    /** Returns TLC's messages, and a warning if the model's pin is stale and no longer holds. */
+    public List<TlcMessage> messages() {
+      List<TlcMessage> all = new ArrayList<>(result.messages());
+      if (result.passed() && model.specHash().equals(Pins.STALE) && !pin.confirms(model)) {
+        all.add(TlcMessage.warning(String.format(Locale.ROOT, "the stale pin no longer holds (%,d -> %,d states). "
+            + "If the change is intended, renew it with check --pin %s", model.distinct(), pin.distinct(),
+            model.name())));
+      }
+      return all;
     }
 
     /** Returns the digest of the spec's state graph, if it was computed. */

@@ -83,7 +83,7 @@ public final class Pins {
     });
   }
 
-  /** Marks a model's expected results as stale, so that TLC's results are no longer compared with them. */
+  /** Marks a model's expected results as stale, so that a difference from them causes only a warning. */
   public static Path markStale(Path specDir, String model) throws IOException {
     return update(specDir, "models", model, fields -> fields.put("specHash", STALE));
   }

@@ -43,8 +43,7 @@ class ChangeTest extends DoorVerification {
     keepOneSpecMutant();
     door.with("Larger.cfg", Files.readString(door.file("Small.cfg")))
         .replacing("models.json", "\"models\": [", "\"models\": [{\"name\": \"Larger\", \"module\": \"Door\"},");
-    Pins.write(door.directory(),
-        ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}));
+    Pins.write(door.directory(), checkLarger());
     assertThat(verification(CORRECT, ModelSet.QUICK, false).accept().verified()).isTrue();
     stages.clear();
   }
@@ -78,6 +77,10 @@ class ChangeTest extends DoorVerification {
       }
     }
     return all;
+  }
+
+  private ModelCheck.Result checkLarger() {
+    return ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {});
   }
 
   /** Adds the extra guard of the {@link #STRICT} implementation to the spec. */
@@ -242,15 +245,17 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_large_model_is_still_explored_while_its_recorded_results_are_stale() throws Exception {
+  void a_large_model_whose_stale_pin_no_longer_holds_is_explored_and_causes_a_warning() throws Exception {
     addGuard();
     verification(STRICT, ModelSet.QUICK, true).accept();
-    assertThat(ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}).problems())
-        .isEmpty();
+    ModelCheck.Result checked = checkLarger();
+    assertThat(checked.problems()).isEmpty();
+    assertThat(checked.messages()).singleElement().asString().contains("no longer holds (21 -> 18 states)");
     Verdict stale = verification(STRICT, ModelSet.STANDARD, true).run();
     assertThat(stale.problems()).isEmpty();
     assertThat(stale.explorations()).extracting(Verdict.ExplorationRow::name).contains("Larger");
-    assertThat(stale.notRun()).extracting(Verdict.NotRun::name).contains("comparison with the pins of Larger");
+    assertThat(stale.messages()).singleElement().asString().contains("warning",
+        "a stale pin no longer holds: Larger (21 -> 18 states). If the change is intended, run ACCEPT");
 
     verification(STRICT, ModelSet.STANDARD, true).accept();
     assertThat(door.manifest().model("Larger").orElseThrow().digestOf(door.directory())).isPresent();
