@@ -2,6 +2,7 @@ package dev.rollcall.conformance.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.FileStamps;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
@@ -151,13 +152,16 @@ class ModifiedInputsTest extends DoorVerification {
   @Test
   void an_edit_ends_the_run_at_the_next_result() throws Exception {
     clearCache();
+    Definitions.write(door.directory());
+    door.replacing("Door.tla", LIMIT, "MaxUses > uses[c]");
     Verdict verdict = verification(stage -> {
       if (stages.size() == 1) {
-        door.replacing("Door.tla", LIMIT, "MaxUses > uses[c]");
+        door.replacing("Door.tla", "MaxUses > uses[c]", LIMIT);
       }
     }).run();
 
     assertOnlyProblem(verdict, "edited during this run");
+    assertThat(verdict.answer().text()).doesNotContain("Acquire");
     assertThat(verdict.specMutants()).isEmpty();
     assertThat(verdict.notRun()).contains(new Verdict.NotRun("the rest", "its inputs were modified"));
   }

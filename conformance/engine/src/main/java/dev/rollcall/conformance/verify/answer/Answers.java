@@ -125,7 +125,8 @@ public final class Answers {
       tail.add("Trace: " + cause.trace());
     } else {
       head.addAll(wrapped(verdict + text.get(0)));
-      tail.addAll(changedDefinitions());
+      // After an edit during the run, the files no longer have the text in which the changes were found.
+      tail.addAll(kind == Kind.INCONSISTENT ? List.of() : changedDefinitions());
     }
     String subject = cause.subject();
     List<Problem> failures = problems.stream().filter(problem -> problem.kind() != Kind.OUTDATED).toList();
