@@ -20,7 +20,6 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.MachineClock;
-import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import dev.rollcall.tools.simulate.schedule.Schedule;
 import dev.rollcall.tools.simulate.schedule.ScheduleGenerator;
 import dev.rollcall.tools.simulate.schedule.ScheduledAction;
@@ -99,9 +98,7 @@ abstract class ClusterScript extends Script {
 
   /** Expects the condition to become true no sooner than the given time, and at most {@code slack} later. */
   final void awaitAt(Condition condition, Duration earliest, Duration slack) {
-    keep(condition.negated(condition.text() + ", but only after " + VirtualTime.seconds(earliest) + " s"),
-        earliest.minus(now()));
-    await(condition, earliest.plus(slack).minus(now()));
+    run().awaitBetween(condition, earliest, earliest.plus(slack));
   }
 
   static Condition primaryAmong(List<ScriptedMember> members) {

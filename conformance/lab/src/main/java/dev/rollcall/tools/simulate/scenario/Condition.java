@@ -29,8 +29,8 @@ record Condition(String text, BooleanSupplier test, List<Supplier<String>> actua
     return new Condition(text + ", and " + other.text, () -> holds() && other.holds(), actualsAnd(other.actuals));
   }
 
-  Condition negated(String wording) {
-    return new Condition(wording, () -> !holds(), actuals);
+  Condition negated() {
+    return new Condition("not (" + text + ")", () -> !holds(), actuals);
   }
 
   /** Returns the actual values as the end of a sentence; empty if there are none. */

@@ -2,12 +2,13 @@ package dev.rollcall.tools.simulate.scenario;
 
 import dev.rollcall.text.Durations;
 import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Why a run of a scenario failed. Only a rule's own check reports that rule as violated. A missed deadline, a failed
- * expectation or an exception names no rule, because it can arise in any step of a script, including the setup.
+ * Why a run of a scenario failed. Only a rule's own check reports that rule as violated. A failure of the script names
+ * no rule, because it can arise in any step, including the setup.
  *
  * @param at the virtual time of the failure
  * @param violated the rule whose check failed; empty if the script failed
@@ -26,9 +27,18 @@ public record ScenarioFailure(Duration at, Optional<Guarantee> violated, String 
         "the deadline passes" + awaited.describeActuals());
   }
 
-  static ScenarioFailure failedExpectation(Duration at, Condition expected) {
+  static ScenarioFailure tooEarly(Duration at, Condition awaited, Duration earliest) {
+    return new ScenarioFailure(at, Optional.empty(), "A reaction came too early",
+        '"' + awaited.text() + "\" held at " + VirtualTime.seconds(at) + " s, but must not hold before "
+            + VirtualTime.seconds(earliest) + " s",
+        "the condition already holds" + awaited.describeActuals());
+  }
+
+  /** @param end until when the condition must hold */
+  static ScenarioFailure failedExpectation(Duration at, Condition expected, Duration end) {
+    String span = end.compareTo(at) > 0 ? ", but must hold until " + VirtualTime.seconds(end) + " s" : "";
     return new ScenarioFailure(at, Optional.empty(), "An expectation failed", '"' + expected.text() + '"',
-        "the expectation fails" + expected.describeActuals());
+        "the expectation fails" + span + expected.describeActuals());
   }
 
   /** @param thrower the script or another thread */

@@ -201,16 +201,32 @@ final class ScenarioRun {
 
   void await(Condition condition, Duration within) {
     if (!passUntil(condition.test(), within)) {
-      fail(ScenarioFailure.missedDeadline(time.now(), condition, within));
-      throw new StopException();
+      stop(ScenarioFailure.missedDeadline(time.now(), condition, within));
+    }
+  }
+
+  /** Expects the condition to become true after the first of two times, and no later than the second. */
+  void awaitBetween(Condition condition, Duration earliest, Duration latest) {
+    Duration began = time.now();
+    if (passUntil(condition.test(), earliest.minus(began))) {
+      stop(ScenarioFailure.tooEarly(time.now(), condition, earliest));
+    }
+    if (!passUntil(condition.test(), latest.minus(time.now()))) {
+      stop(ScenarioFailure.missedDeadline(time.now(), condition, time.now().minus(began)));
     }
   }
 
   void keep(Condition condition, Duration duration) {
+    Duration end = time.now().plus(duration);
     if (passUntil(() -> !condition.holds(), duration)) {
-      fail(ScenarioFailure.failedExpectation(time.now(), condition));
-      throw new StopException();
+      stop(ScenarioFailure.failedExpectation(time.now(), condition, end));
     }
+  }
+
+  /** Fails the run, and ends its script. */
+  void stop(ScenarioFailure found) {
+    fail(found);
+    throw new StopException();
   }
 
   /** Schedules a step, which is dropped if the run is over by then. */

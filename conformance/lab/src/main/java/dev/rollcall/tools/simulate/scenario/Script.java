@@ -135,7 +135,7 @@ abstract class Script {
   }
 
   static Condition not(Condition condition) {
-    return condition.negated("not (" + condition.text() + ")");
+    return condition.negated();
   }
 
   final Condition allCallsAreDone() {

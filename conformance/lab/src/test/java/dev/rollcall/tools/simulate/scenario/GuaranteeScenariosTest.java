@@ -70,14 +70,17 @@ class GuaranteeScenariosTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"12, An expectation failed, but only after", "20, A deadline was missed, waited"})
+  @CsvSource(delimiter = '|', textBlock = """
+      12 | A reaction came too early | ".+" held at 1[45]\\.\\d+ s, but must not hold before 17\\.\\d+ s
+      20 | A deadline was missed     | waited 17\\.\\d+ s for ".+"
+      """)
   void a_reaction_can_be_too_early_or_too_late(int failureTimeout, String what, String subject) {
     MemberBuild mistimed = Builds.withConfig(config -> config.withFailureTimeout(Duration.ofSeconds(failureTimeout)));
 
     ScenarioFailure failure = failureOf("an_actor_migrates_with_a_single_activation", mistimed);
 
     assertThat(failure.what()).isEqualTo(what);
-    assertThat(failure.subject()).contains(subject);
+    assertThat(failure.subject()).matches(subject);
   }
 
   @ParameterizedTest
@@ -108,6 +111,14 @@ class GuaranteeScenariosTest {
     assertThat(report).startsWith(headline).doesNotContain("NoSplitBrain")
         .endsWith("Repeat with: rollcall simulate --scenario fail --seed " + seed);
     assertThat(ViolatedProperty.in(List.of(report))).isEmpty();
+  }
+
+  @Test
+  void a_condition_that_ends_too_early_is_reported_with_the_time_until_which_it_must_hold() {
+    MemberBuild hasty = Builds.withConfig(config -> config.withFailureTimeout(Duration.ofSeconds(12)));
+
+    assertThat(failureOf("missed_heartbeats_are_detected_as_a_failure", hasty).details())
+        .matches("the expectation fails, but must hold until \\d+\\.\\d+ s");
   }
 
   @Test
