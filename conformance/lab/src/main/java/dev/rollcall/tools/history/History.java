@@ -1,5 +1,6 @@
 package dev.rollcall.tools.history;
 
+import dev.rollcall.DamagedValueException;
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
@@ -166,10 +167,21 @@ public final class History {
     synchronized (this) {
       known = checker.views.latest();
     }
-    Optional<StoredViews.Update> update = store.membership(registry -> StoredViews.Update.since(known, registry));
+    Optional<StoredViews.Update> update =
+        store.membership(registry -> StoredViews.Update.since(known, registry), this::markUnreadable);
     synchronized (this) {
       update.ifPresent(checker.views::apply);
     }
+  }
+
+  private synchronized void markUnreadable(DamagedValueException cause) {
+    checker.views.markUnreadable(cause);
+  }
+
+  /** Describes a value that a check could not read. The exception's own message advises operators. */
+  public static String describe(DamagedValueException damage) {
+    return "the stored value of " + Keys.describe(damage.key()) + " cannot be decoded: " + damage.problem()
+        + ". If a member wrote it, compare its encoder with its decoder in dev.rollcall.protocol.schema";
   }
 
   /** Returns whether the store's log has every change between two views. */
@@ -214,7 +226,7 @@ public final class History {
   public Map<Guarantee, String> violationsAtRest() {
     sample();
     sampleViews();
-    Optional<PrimaryInfo> primary = store.membership(Registry::primary).flatMap(PrimaryRecord::info);
+    Optional<PrimaryInfo> primary = store.membership(Registry::primary, this::markUnreadable).flatMap(PrimaryRecord::info);
     synchronized (this) {
       return checker.violationsAtRest(primary);
     }

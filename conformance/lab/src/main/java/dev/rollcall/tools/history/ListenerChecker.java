@@ -18,6 +18,7 @@ import dev.rollcall.tools.history.HistoryChecker.Findings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,7 +76,8 @@ final class ListenerChecker {
   private void viewChanged(Notification.ViewChanged event) {
     requireComplete(event);
     require(event.before().equals(view) || hasMissed, delivery(), event, "although that was not its last view");
-    require(history.views.allows(event.after()), CHANGE_MATCHES_THE_STORE, event, "although the store never had it");
+    requireStored(history.views.allows(event.after()), CHANGE_MATCHES_THE_STORE, event,
+        "although the store never had it");
     require(event.after().number() > newestView, delivery(), event, "although it is not new");
     require(!event.skipsLoggedViews(), delivery(), event, "although the store has the views in between");
     boolean isOwnJoin = event.before().number() == 0 && !member.isObserver;
@@ -92,8 +94,9 @@ final class ListenerChecker {
   private void changed(Notification.Changed event) {
     MembershipChange change = event.change();
     require(event.view().equals(view) && announced == null, VIEW_PRECEDES_ITS_EVENTS, event, "out of order");
-    require(change.viewNumber() == event.view().number() && history.views.allows(change), CHANGE_MATCHES_THE_STORE,
-        event, "although the store never had it");
+    require(change.viewNumber() == event.view().number(), CHANGE_MATCHES_THE_STORE, event,
+        "with view " + event.view().number());
+    requireStored(history.views.allows(change), CHANGE_MATCHES_THE_STORE, event, "although the store never had it");
     require(change.kind() == Kind.JOINED ? tracked.put(change.node(), change.incarnation()) == null
         : tracked.remove(change.node(), change.incarnation()), delivery(), event, "although it changes nothing");
     announced = change;
@@ -111,7 +114,7 @@ final class ListenerChecker {
   }
 
   private void departed(Notification.NodeChanged event) {
-    require(mayHaveDeparted(event.kind()), delivery(), event, "although it is repeated or never happened");
+    requireStored(mayHaveDeparted(event.kind()), delivery(), event, "although it is repeated or never happened");
     departedIncarnation = tracked.getOrDefault(source.node(), departedIncarnation);
     require(event.kind() != Kind.LEFT || !source.isSerial() || member.waits > 0 || !history.worksOnActors(source),
         STOPS_PRECEDE_LEFT, event, "before the deactivated of an actor");
@@ -151,7 +154,7 @@ final class ListenerChecker {
     boolean isOwedEvents =
         (member.isObserver || member.hasLease) && !member.isAskedToClose && !member.isClosed && !hasMissed;
     MembershipView stored = history.views.latest();
-    findings.require(!isOwedEvents || (view.equals(stored) && isComplete() && primary.equals(storedPrimary)),
+    requireStored(findings, !isOwedEvents || (view.equals(stored) && isComplete() && primary.equals(storedPrimary)),
         delivery(), () -> this + " has the events up to " + view + " and " + primary + ", but the store has " + stored
             + " and " + storedPrimary);
   }
@@ -163,6 +166,17 @@ final class ListenerChecker {
 
   private void require(boolean holds, Guarantee guarantee, Notification event, String circumstance) {
     history.findings.require(holds, guarantee, () -> this + " receives " + event + " " + circumstance);
+  }
+
+  private void requireStored(boolean holds, Guarantee guarantee, Notification event, String circumstance) {
+    requireStored(history.findings, holds, guarantee, () -> this + " receives " + event + " " + circumstance);
+  }
+
+  /** A comparison with a store that cannot be read shows nothing about the listener, so it reports the damage. */
+  private void requireStored(Findings findings, boolean holds, Guarantee guarantee, Supplier<String> otherwise) {
+    history.views.damage().ifPresentOrElse(
+        damage -> findings.require(holds, Guarantee.DOCTOR, () -> History.describe(damage)),
+        () -> findings.require(holds, guarantee, otherwise));
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reads the store for a {@link History}, without faults and without letting virtual time pass. Thread-safe. */
@@ -48,9 +49,14 @@ final class StoreReader {
 
   /** Returns empty if a value is damaged. */
   <T> Optional<T> membership(Function<Registry, T> query) {
+    return membership(query, cause -> {});
+  }
+
+  <T> Optional<T> membership(Function<Registry, T> query, Consumer<DamagedValueException> onDamage) {
     try {
       return Optional.of(read(contents -> query.apply(new Registry(contents, keys))));
     } catch (DamagedValueException e) {
+      onDamage.accept(e);
       return Optional.empty();
     }
   }

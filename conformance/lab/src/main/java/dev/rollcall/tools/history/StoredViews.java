@@ -1,5 +1,6 @@
 package dev.rollcall.tools.history;
 
+import dev.rollcall.DamagedValueException;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipChange.Kind;
 import dev.rollcall.MembershipView;
@@ -8,6 +9,7 @@ import dev.rollcall.protocol.schema.Registry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The views and changes that the store has had, which its own log forgets in time. Not thread-safe. */
 final class StoredViews {
@@ -18,6 +20,7 @@ final class StoredViews {
   /** Whether some changes are unknown, such as those that an earlier release made without logging them. */
   private boolean hasGap;
   private long lastIncarnation;
+  private Optional<DamagedValueException> damage = Optional.empty();
 
   /** @param changes the logged changes since a known view, up to the first gap */
   record Update(List<MembershipChange> changes, MembershipView view, long lastIncarnation) {
@@ -28,6 +31,7 @@ final class StoredViews {
   }
 
   void apply(Update update) {
+    damage = Optional.empty();
     lastIncarnation = Math.max(lastIncarnation, update.lastIncarnation);
     for (MembershipChange change : update.changes) {
       changes(change.kind()).put(change.incarnation(), change);
@@ -40,6 +44,15 @@ final class StoredViews {
       hasGap |= latest.number() > 0 || update.view.size() > 0;
       advanceTo(update.view);
     }
+  }
+
+  /** Records that the store could not be read, so the views may be incomplete until the next update. */
+  void markUnreadable(DamagedValueException cause) {
+    damage = Optional.of(cause);
+  }
+
+  Optional<DamagedValueException> damage() {
+    return damage;
   }
 
   private void advanceTo(MembershipView view) {

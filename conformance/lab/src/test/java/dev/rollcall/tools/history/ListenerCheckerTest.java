@@ -7,12 +7,15 @@ import static dev.rollcall.tools.history.Guarantee.PRIMARY_EVENTS_ALTERNATE;
 import static dev.rollcall.tools.history.Guarantee.STOPS_PRECEDE_LEFT;
 import static dev.rollcall.tools.history.Guarantee.SUSPICION_IS_REPORTED;
 import static dev.rollcall.tools.history.Guarantee.VIEW_PRECEDES_ITS_EVENTS;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.DamagedValueException;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipChange.Kind;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PrimaryInfo;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.tools.history.Notification.Changed;
 import dev.rollcall.tools.history.Notification.NodeChanged;
 import dev.rollcall.tools.history.Notification.PrimaryElected;
@@ -88,6 +91,33 @@ class ListenerCheckerTest extends HistoryFixture {
       receives(event);
     }
     violatesAtOnce(violated);
+  }
+
+  private void damageStore() {
+    checker.views.markUnreadable(new DamagedValueException(new Keys("c").node(N2.node()), "n2", "it ends early"));
+  }
+
+  static Stream<List<Notification>> eventsThatNeedTheStore() {
+    return Stream.of(List.of(new ViewChanged(ALONE, ALONE.with(NodeId.of("n3")), false)),
+        List.of(NEXT_VIEW, new Changed(new MembershipChange(2, N2.node(), Kind.JOINED, 9), BOTH)),
+        List.of(FAILED, FAILED));
+  }
+
+  @ParameterizedTest
+  @MethodSource("eventsThatNeedTheStore")
+  void an_event_that_cannot_be_compared_with_a_damaged_store_reports_the_damage(List<Notification> events) {
+    damageStore();
+    events.forEach(this::receives);
+    violatesAtOnce(Guarantee.DOCTOR);
+    assertThat(checker.violations().get(Guarantee.DOCTOR)).contains("n2 cannot be decoded: it ends early");
+  }
+
+  @Test
+  void a_listener_is_compared_with_the_store_at_rest_only_after_a_repair() {
+    damageStore();
+    violatesAtRest(Guarantee.DOCTOR);
+    checker.views.apply(new StoredViews.Update(List.of(), LAST, 3));
+    violatesAtRest(CHANGES_ARE_DELIVERED_ONCE);
   }
 
   @Test

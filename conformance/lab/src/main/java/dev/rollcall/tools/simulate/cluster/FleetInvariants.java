@@ -16,6 +16,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.history.CommittedLease;
 import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.history.OwnershipClaims;
 import dev.rollcall.tools.membership.ProductionInvariants;
 import dev.rollcall.tools.membership.ProductionInvariants.ObservedProcess;
@@ -103,7 +104,7 @@ public final class FleetInvariants {
   }
 
   private void skip(DamagedValueException cause) {
-    damage = damage.or(() -> Optional.of(new Violation(fleet.time().now(), Guarantee.DOCTOR, cause.getMessage())));
+    damage = damage.or(() -> Optional.of(new Violation(fleet.time().now(), Guarantee.DOCTOR, History.describe(cause))));
   }
 
   private void check() {

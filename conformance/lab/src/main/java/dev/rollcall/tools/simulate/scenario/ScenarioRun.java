@@ -66,6 +66,7 @@ final class ScenarioRun {
   private Wait wait;
   private long variants = 1;
   private int work;
+  private boolean isDamagedByScript;
   private boolean isOver;
 
   private record Wait(BooleanSupplier until, Semaphore script, AtomicBoolean isMet) {}
@@ -92,7 +93,9 @@ final class ScenarioRun {
   GuaranteeScenario.Outcome run() {
     fleet.network().disableProbes();
     history.onViolation(this::violated);
-    new FleetInvariants(fleet);
+    FleetInvariants invariants = new FleetInvariants(fleet);
+    fleet.afterEachRun(() -> invariants.damage().filter(any -> !isDamagedByScript)
+        .ifPresent(damage -> violated(damage.guarantee(), damage.why())));
     DecisionChecks.watch(fleet);
     FairnessCheck.watch(fleet, fairSteps);
     fleet.afterEachRun(() -> members.forEach(ScriptedMember::sampleQueries));
@@ -313,6 +316,15 @@ final class ScenarioRun {
     log("* the change log is dropped");
     history.sampleViews();
     fleet.store().run(transaction -> transaction.clearRange(fleet.keys().changes()));
+  }
+
+  /** Makes a value in the store unreadable, and returns the step that restores it. */
+  Runnable damage(Bytes key) {
+    Bytes intact = Objects.requireNonNull(fleet.store().snapshot().get(key));
+    log("* " + Keys.describe(key) + " is damaged");
+    isDamagedByScript = true;
+    fleet.store().run(transaction -> transaction.set(key, Bytes.utf8("garbage")));
+    return () -> fleet.store().run(transaction -> transaction.set(key, intact));
   }
 
   Registry registry() {

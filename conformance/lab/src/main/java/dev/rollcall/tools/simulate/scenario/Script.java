@@ -4,7 +4,6 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.store.Bytes;
-import dev.rollcall.store.Store;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.simulate.cluster.DecisionChecks;
@@ -15,7 +14,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -154,11 +152,6 @@ abstract class Script {
 
   /** Makes a value in the store unreadable, and returns the step that restores it. */
   final Runnable damage(Function<Keys, Bytes> which) {
-    Store store = run.fleet().store();
-    Bytes key = which.apply(run.fleet().keys());
-    Bytes intact = Objects.requireNonNull(run.fleet().store().snapshot().get(key));
-    run.log("* " + Keys.describe(key) + " is damaged");
-    store.run(transaction -> transaction.set(key, Bytes.utf8("garbage")));
-    return () -> store.run(transaction -> transaction.set(key, intact));
+    return run.damage(which.apply(run.fleet().keys()));
   }
 }

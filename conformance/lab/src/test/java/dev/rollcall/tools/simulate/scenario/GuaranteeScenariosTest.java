@@ -8,8 +8,10 @@ import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.conformance.report.ViolatedProperty;
 import dev.rollcall.runtime.RunningMember;
+import dev.rollcall.store.Bytes;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.simulate.cluster.Builds;
+import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import java.time.Duration;
@@ -134,6 +136,25 @@ class GuaranteeScenariosTest {
 
     assertThat(GuaranteeScenario.of(WrongTerm::new).get(0).run(MemberActions.STANDARD, 0).failure().orElseThrow()
         .details()).endsWith("; actual: the term is 1, and the view number is 2");
+  }
+
+  @Test
+  void a_record_that_cannot_be_decoded_is_reported_with_its_key() {
+    class Undecodable extends ClusterScript {
+      @Checks(Guarantee.CHANGE_MATCHES_THE_STORE)
+      @SuppressWarnings("UnusedMethod") // Scenarios are found by reflection.
+      void write() {
+        ScriptedMember n1 = member();
+        Fleet fleet = run().fleet();
+        fleet.store().run(transaction -> transaction.set(fleet.keys().node(n1.node()), Bytes.utf8("garbage")));
+        pass(LEASE);
+      }
+    }
+
+    ScenarioFailure failure =
+        GuaranteeScenario.of(Undecodable::new).get(0).run(MemberActions.STANDARD, 0).failure().orElseThrow();
+
+    assertThat(failure.details()).startsWith("Doctor: the stored value of ").contains("n1 cannot be decoded: ");
   }
 
   @Test
