@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -43,6 +44,7 @@ public final class CommittedLease implements LeaseSource {
   private final InstantSource wallClock;
   private final Map<Thread, ClockReading> lastReadings = new HashMap<>();
   private final Queue<Fact> changes = new ArrayDeque<>();
+  private Consumer<OptionalLong> onNewEnd = end -> {};
   /** When the latest lease began; null if there was none, or if it has ended early. */
   private ClockReading since;
   /** The latest heartbeat transaction if its outcome is unknown, or null. */
@@ -86,6 +88,14 @@ public final class CommittedLease implements LeaseSource {
         return now.wallMillis();
       }
     };
+  }
+
+  /**
+   * Sets what receives the end of each new lease on the monotonic clock. It receives an empty value when the process
+   * tries to give up its lease, since the process may then know that it has left before this class does.
+   */
+  void onNewEnd(Consumer<OptionalLong> listener) {
+    onNewEnd = listener;
   }
 
   private ClockReading now() {
@@ -162,6 +172,9 @@ public final class CommittedLease implements LeaseSource {
       incarnation = Heartbeat.decode(heartbeatKey, committed.heartbeat).incarnation();
       since = committed.began;
       isRevived = false;
+      if (isValid()) {
+        onNewEnd.accept(OptionalLong.of(since.nanos() + durationNanos));
+      }
       if (!isValid && isValid()) {
         isValid = true;
         changes.add(Fact.LEASE_VALID);
@@ -222,6 +235,9 @@ public final class CommittedLease implements LeaseSource {
 
     @Override
     public CommitOutcome tryCommit() {
+      if (changesHeartbeat && heartbeat == null) {
+        onNewEnd.accept(OptionalLong.empty());
+      }
       CommitOutcome outcome = super.tryCommit();
       if (changesHeartbeat && outcome instanceof CommitOutcome.Committed) {
         confirm(this);

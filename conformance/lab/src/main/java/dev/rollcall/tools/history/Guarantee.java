@@ -110,7 +110,10 @@ public enum Guarantee {
   CLOSED_MEMBER_FAILS_OVER(Kind.PROMISE),
 
   // Ordering and isolation
-  /** Neither a slow store nor a blocked callback delays the detection of a lease expiry. */
+  /**
+   * Neither a slow store nor a blocked callback delays the detection of a lease expiry. {@code leaseLost} waits only
+   * for the callbacks on its own executor.
+   */
   EXPIRY_IS_PROMPT(Kind.PROMISE),
   /**
    * When a term ends, the member interrupts its jobs, invokes {@code lost}, closes its services, and then waits for the

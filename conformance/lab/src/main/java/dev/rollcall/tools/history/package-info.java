@@ -18,6 +18,7 @@
  *   <li>A lock or a campaign may be refused only if the application's calls, the lease or the node's record explain
  *       it.
  *   <li>A lock's {@code lost()} may be late while its process is paused or suspended.
+ *   <li>So may {@code leaseLost}, and also while another callback occupies the listener's executor.
  * </ul>
  *
  * <p>On real threads, the checks rely on the lease that the member reports.

@@ -156,10 +156,16 @@ public final class FleetMember {
 
   /** Pauses the process. Its clocks keep running. */
   public void pause() {
+    if (!paused) {
+      process.expiries().beginExcuse();
+    }
     paused = true;
   }
 
   public void resume() {
+    if (paused) {
+      process.expiries().endExcuse();
+    }
     paused = false;
     process.resume();
   }

@@ -20,6 +20,7 @@ import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.CommittedLease;
+import dev.rollcall.tools.history.ExpiryChecker;
 import dev.rollcall.tools.history.Host;
 import dev.rollcall.tools.history.MembershipRequests;
 import java.time.Duration;
@@ -47,6 +48,7 @@ public final class SimulatedProcess {
   private final FleetMember member;
   private final FaultyStore store;
   private final CommittedLease lease;
+  private final ExpiryChecker expiries;
   private final MembershipRequests requests;
   private final SimulatedThreads threads;
   private final VirtualLoop loop;
@@ -88,6 +90,7 @@ public final class SimulatedProcess {
     this.store = new FaultyStore(fleet, member, random);
     this.lease =
         new CommittedLease(fleet.keys(), member.node(), config.leaseDuration(), member.clock()::nanos, member.clock());
+    this.expiries = new ExpiryChecker(fleet.history(), member.node(), lease, member.clock()::nanos);
     // After an unexpected exception, a primary gives up its role without the store, as it does after an expiry.
     this.requests = new MembershipRequests(fleet.history(), member.node(), true,
         () -> lease.incarnationIn(fleet.store().snapshot()), () -> lease.isUnbroken() && store.unexpected().isEmpty());
@@ -111,7 +114,8 @@ public final class SimulatedProcess {
     Assembly assembly = builder.assemble(platform);
     this.hostsActors = assembly.context().hosting() != Hosting.NONE;
     this.joinAwaitsProbes = assembly.environment().options().joinAwaitsProbes();
-    this.started = build.start(assembly);
+    this.started = build.start(!build.isCurrent() ? assembly : new Assembly(assembly.context(), assembly.settings(),
+        expiries.observe(assembly.environment()), platform, assembly.leaveOnClose()));
     this.observer = variant.hasObserver()
         ? Optional.of(new SimulatedObserver(fleet, this, platform)) : Optional.empty();
     if (application != null) {
@@ -154,11 +158,11 @@ public final class SimulatedProcess {
 
   private Platform platform(SplittableRandom random) {
     Executor background = this::inBackground;
-    Executor inline = Runnable::run;
+    Executor inline = expiries::runInline;
     // With latency, a request that ran inline would block the member's event loop, which cannot happen in production.
     Executor pool = task -> (application == null && member.latency().equals(Latency.NONE) ? inline : background)
         .execute(task);
-    return new Platform(loop, timer, application == null ? inline : background, purpose -> pool, background,
+    return new Platform(loop, timer, application == null ? Runnable::run : background, purpose -> pool, background,
         this::await, random::nextDouble, () -> new UUID(random.nextLong(), random.nextLong()),
         new Supervisor(failure -> {}, threads), () -> {});
   }
@@ -211,6 +215,10 @@ public final class SimulatedProcess {
 
   public CommittedLease lease() {
     return lease;
+  }
+
+  ExpiryChecker expiries() {
+    return expiries;
   }
 
   /** Returns this process's state according to the store. */
@@ -275,6 +283,7 @@ public final class SimulatedProcess {
   /** Calls {@link ClusterMember#close}, which blocks in virtual time. The process keeps running. */
   public void close() {
     isAskedToClose = true;
+    expiries.beginExcuse();
     if (application != null) {
       application.askedToClose();
     }
@@ -361,6 +370,7 @@ public final class SimulatedProcess {
   void end() {
     store.end();
     lease.kill();
+    expiries.beginExcuse();
     ended = true;
     resume();
     loop.end();

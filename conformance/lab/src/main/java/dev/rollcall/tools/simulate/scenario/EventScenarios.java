@@ -3,6 +3,7 @@ package dev.rollcall.tools.simulate.scenario;
 import static dev.rollcall.tools.history.Guarantee.CHANGES_ARE_DELIVERED_ONCE;
 import static dev.rollcall.tools.history.Guarantee.CHANGE_MATCHES_THE_STORE;
 import static dev.rollcall.tools.history.Guarantee.DROPPED_EVENTS_ARE_COUNTED;
+import static dev.rollcall.tools.history.Guarantee.EXPIRY_IS_PROMPT;
 import static dev.rollcall.tools.history.Guarantee.HEALTH_ISSUES_ARE_REPORTED;
 import static dev.rollcall.tools.history.Guarantee.LEASE_EVENTS_ALTERNATE;
 import static dev.rollcall.tools.history.Guarantee.OBSERVER_GETS_EACH_CHANGE;
@@ -138,6 +139,29 @@ final class EventScenarios extends Script {
     await(leave.succeeds(), LEASE);
     await(n2.join().succeeds(), RECOVERY);
     await(n2.saw("leaseLost", "leaseRegained"));
+  }
+
+  /** A member without work gets no query that would wake its timer. The history judges the time of each event. */
+  @Checks(EXPIRY_IS_PROMPT)
+  void a_store_that_stalls_delays_neither_the_first_expiry_nor_a_later_one() {
+    ScriptedMember n1 = member();
+    either(() -> {}, () -> interruptLease(n1, n1::pause), () -> interruptLease(n1, n1::suspend),
+        () -> interruptLease(n1, n1::stallStore), () -> {
+          await(n1.leave().succeeds());
+          pass(LEASE);
+          await(n1.join().succeeds());
+        });
+
+    interruptLease(n1, n1::stallStore);
+  }
+
+  private void interruptLease(ScriptedMember member, Runnable fault) {
+    fault.run();
+    await(not(member.hasLease()), FAILOVER);
+    pass(POLL);
+    member.heal();
+    await(member.hasLease(), LEASE);
+    pass(MOMENT);
   }
 
   @Checks(SLOW_LISTENER_KEEPS_LEASE)

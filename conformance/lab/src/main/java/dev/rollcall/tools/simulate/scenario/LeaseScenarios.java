@@ -78,7 +78,7 @@ final class LeaseScenarios extends Script {
 
     either(n1::cut, n1::stallStore, () -> n1.inject(CONFLICT_COMMITS));
     await(not(n1.hasLease()), FAILOVER);
-    await(n1.saw("leaseLost").and(n1.saw("stop worker")).and(n1.saw("stop job")).and(n1.saw("stop leader")), AT_ONCE);
+    await(n1.saw("stop worker").and(n1.saw("stop job")).and(n1.saw("stop leader")), AT_ONCE);
   }
 
   @Checks(EXPIRY_IS_PROMPT)

@@ -1,0 +1,127 @@
+package dev.rollcall.tools.history;
+
+import dev.rollcall.ActorListener;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.NodeId;
+import dev.rollcall.runtime.ApplicationCode;
+import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.text.Durations;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Checks {@link Guarantee#EXPIRY_IS_PROMPT} for each expiry of a simulated process: {@code leaseLost} follows at once.
+ * The {@link CommittedLease} says when the lease ends on the monotonic clock, the only one for which a timer can wait.
+ * Time does not count while the process is paused or closing, or while the application occupies the listener's
+ * executor.
+ *
+ * <p>The delay is judged when {@code leaseLost} begins. A callback that never comes violates
+ * {@link Guarantee#EVERY_EXPIRY_IS_REPORTED} instead. Real threads are not judged, because any of them may stall
+ * unnoticed. Only one thread may run at a time.
+ */
+public final class ExpiryChecker {
+  /** A member's timer is exact to a millisecond. */
+  private static final Duration MAX_DELAY = Duration.ofMillis(2);
+
+  private final History history;
+  private final NodeId node;
+  private final LongSupplier clock;
+  private OptionalLong leaseEnd = OptionalLong.empty();
+  private State state = State.LEASED;
+  private long sampledNanos;
+  private long delayNanos;
+  private int excuses;
+
+  private enum State { LEASED, EXPIRED, REPORTED }
+
+  /** @param clock the machine's monotonic clock, which stops while the machine is suspended */
+  public ExpiryChecker(History history, NodeId node, CommittedLease lease, LongSupplier clock) {
+    this.history = history;
+    this.node = node;
+    this.clock = clock;
+    lease.onNewEnd(end -> {
+      sample();
+      leaseEnd = end;
+    });
+  }
+
+  /** Returns the environment for the member, in which the code that shares the listener's executor is observed. */
+  public MemberEnvironment observe(MemberEnvironment environment) {
+    ApplicationCode code = environment.code();
+    if (code.listener() == MembershipListener.SILENT) {
+      return environment;
+    }
+    Supplier<CompletionStage<?>> drain = code.drain();
+    code = code.withListener(Interceptor.wrap(MembershipListener.class, code.listener(), this::inListener))
+        .withDrain(() -> excusing(drain));
+    if (code.actorListener() != ActorListener.SILENT && environment.executors().actorExecutor().isEmpty()) {
+      code = code.withActorListener(
+          Interceptor.wrap(ActorListener.class, code.actorListener(), (method, proceed) -> excusing(proceed)));
+    }
+    return new MemberEnvironment(code, environment.executors(), environment.options());
+  }
+
+  private Object inListener(String method, Supplier<Object> proceed) {
+    sample();
+    if (method.equals("leaseLost")) {
+      requirePrompt(Duration.ofNanos(delayNanos));
+      delayNanos = 0;
+      state = State.REPORTED;
+    } else if (method.equals("leaseRegained") && state == State.REPORTED) {
+      state = State.LEASED;
+    }
+    return excusing(proceed);
+  }
+
+  private void requirePrompt(Duration delay) {
+    history.require(delay.compareTo(MAX_DELAY) <= 0, Guarantee.EXPIRY_IS_PROMPT,
+        () -> node + " receives leaseLost " + Durations.text(delay.truncatedTo(ChronoUnit.MILLIS))
+            + " late, not counting pauses and its other callbacks.\nThe timer thread must notice an expiry even while"
+            + " the member's thread waits for the store: see how Owner.java plans and wakes the timer.");
+  }
+
+  /** Runs a task inline that has its own thread in production. Here it may hold up the timer, so that is excused. */
+  public void runInline(Runnable task) {
+    excusing(() -> {
+      task.run();
+      return true;
+    });
+  }
+
+  private <T> T excusing(Supplier<T> code) {
+    beginExcuse();
+    try {
+      return code.get();
+    } finally {
+      endExcuse();
+    }
+  }
+
+  /** Stops counting time, because the simulator keeps the member from invoking {@code leaseLost}. Calls may nest. */
+  public void beginExcuse() {
+    sample();
+    excuses++;
+  }
+
+  public void endExcuse() {
+    sample();
+    excuses--;
+  }
+
+  /** Accounts for the time since the previous sample. Must precede each change of a field. */
+  private void sample() {
+    long now = clock.getAsLong();
+    if (state == State.LEASED && leaseEnd.isPresent() && now >= leaseEnd.getAsLong()) {
+      state = State.EXPIRED;
+      sampledNanos = Math.max(sampledNanos, leaseEnd.getAsLong());
+    }
+    if (state == State.EXPIRED && excuses == 0) {
+      delayNanos += now - sampledNanos;
+    }
+    sampledNanos = now;
+  }
+}
