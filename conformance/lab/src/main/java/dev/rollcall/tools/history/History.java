@@ -226,7 +226,8 @@ public final class History {
   public Map<Guarantee, String> violationsAtRest() {
     sample();
     sampleViews();
-    Optional<PrimaryInfo> primary = store.membership(Registry::primary, this::markUnreadable).flatMap(PrimaryRecord::info);
+    Optional<PrimaryInfo> primary =
+        store.membership(Registry::primary, this::markUnreadable).flatMap(PrimaryRecord::info);
     synchronized (this) {
       return checker.violationsAtRest(primary);
     }

@@ -73,7 +73,7 @@ class GuaranteeScenariosTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      12 | A reaction came too early | ".+" held at 1[45]\\.\\d+ s, but must not hold before 17\\.\\d+ s
+      12 | A reaction came too early | ".+" held at 15\\.\\d+ s, but must not hold before 18\\.\\d+ s
       20 | A deadline was missed     | waited 17\\.\\d+ s for ".+"
       """)
   void a_reaction_can_be_too_early_or_too_late(int failureTimeout, String what, String subject) {

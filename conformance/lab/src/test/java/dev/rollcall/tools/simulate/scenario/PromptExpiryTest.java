@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 
 /** Shows that the rule ExpiryIsPrompt can fail, and what it excuses. */
 class PromptExpiryTest {
-  /** Nothing wakes the timer after the first expiry, so only the member's thread notices a later one. */
+  /** Only the first lease wakes the timer, so only the member's thread notices the expiry of a later one. */
   private static final MemberBuild WAKES_TIMER_ONCE = Builds.withEnvironment(all -> {
     AtomicBoolean wasWoken = new AtomicBoolean();
-    return Environments.withExecutors(all, own -> Builds.with(own, "wakeTimer", (Runnable) () -> {
+    return Environments.withExecutors(all, own -> own.withWake(own.wake(), () -> {
       if (!wasWoken.getAndSet(true)) {
         own.wakeTimer().run();
       }
@@ -46,7 +46,7 @@ class PromptExpiryTest {
   @Test
   void the_rule_judges_a_schedule_without_applications() {
     Schedule schedule = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(60),
-        List.of(at(1, ScheduledAction.NODE_PAUSE, null), at(15, ScheduledAction.NODE_RESUME, null),
+        List.of(at(1, ScheduledAction.CUT_STORE, null), at(15, ScheduledAction.HEAL_STORE, null),
             at(20, ScheduledAction.SLOW_STORE, Duration.ofSeconds(30))));
 
     assertThat(new Simulation(schedule, MemberActions.STANDARD, false).run().broken()).doesNotContain("ExpiryIsPrompt");
