@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 public final class GuaranteeScenario {
   private static final List<Supplier<Script>> OF_MEMBERSHIP = List.of(
       MembershipScenarios::new, ProbeScenarios::new, SettingScenarios::new, SizeScenarios::new, EventScenarios::new,
-      RollingRestartScenarios::new, ThrowingStoreScenarios.OfMembership::new, CommitOutcomeScenarios::new);
+      RollingRestartScenarios::new, ThrowingStoreScenarios.OfMembership::new, CommitOutcomeScenarios::new,
+      HookScenarios::new);
   private static final List<Supplier<Script>> OF_UPPER_LAYERS = List.of(PlacementScenarios::new,
       HandoverScenarios::new, CallbackScenarios::new, LeaseScenarios::new, RequestScenarios::new, LockScenarios::new,
       LifecycleScenarios::new, InterferenceScenarios::new, DispatchScenarios::new,
@@ -109,6 +110,10 @@ public final class GuaranteeScenario {
 
   public Outcome run(MemberBuild build, long seed) {
     return new ScenarioRun(this, build, seed).run();
+  }
+
+  GuaranteeScenario playedBy(Script other) {
+    return new GuaranteeScenario(() -> other, method);
   }
 
   void play(ScenarioRun run) throws ReflectiveOperationException {

@@ -4,6 +4,7 @@ import dev.rollcall.text.Durations;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -39,6 +40,22 @@ public record ScenarioFailure(Duration at, Optional<Guarantee> violated, String 
     String span = end.compareTo(at) > 0 ? ", but must hold until " + VirtualTime.seconds(end) + " s" : "";
     return new ScenarioFailure(at, Optional.empty(), "An expectation failed", '"' + expected.text() + '"',
         "the expectation fails" + span + expected.describeActuals());
+  }
+
+  /**
+   * @param usual when the event occurs if the hook succeeds
+   * @param actual empty if the event has not occurred
+   */
+  static ScenarioFailure delayedByHook(
+      Duration at, String failure, String event, Duration usual, Duration due, Optional<Duration> actual) {
+    return new ScenarioFailure(at, Optional.empty(), "A failed hook caused a delay", failure,
+        '"' + event + "\" " + actual.map(time -> "occurred at " + millis(time)).orElse("has not occurred")
+            + ". It occurs at " + millis(usual) + " if the hook succeeds"
+            + (due.equals(usual) ? "" : ", and the hang may delay it until " + millis(due)));
+  }
+
+  private static String millis(Duration time) {
+    return Durations.text(time.truncatedTo(ChronoUnit.MILLIS));
   }
 
   /** @param thrower the script or another thread */

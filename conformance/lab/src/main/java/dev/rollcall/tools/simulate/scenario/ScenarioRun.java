@@ -14,7 +14,6 @@ import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.history.Name;
 import dev.rollcall.tools.simulate.cluster.DecisionChecks;
-import dev.rollcall.tools.simulate.cluster.FairStep;
 import dev.rollcall.tools.simulate.cluster.FairnessCheck;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetInvariants;
@@ -33,6 +32,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -50,13 +50,13 @@ final class ScenarioRun {
   private static final int MAX_TASKS_AND_TRANSACTIONS = 100_000;
 
   private final GuaranteeScenario scenario;
+  private final MemberBuild build;
   private final long seed;
   private final Duration roundTrip;
   private final Fleet fleet;
   private final VirtualTime time;
   private final ScheduleSteps steps;
   private final History history;
-  private final List<FairStep> fairSteps;
   private final Map<String, WorkKind> kinds = new LinkedHashMap<>();
   private final List<ScriptedMember> members = new ArrayList<>();
   private final List<Call<?>> calls = new ArrayList<>();
@@ -79,6 +79,7 @@ final class ScenarioRun {
   ScenarioRun(GuaranteeScenario scenario, MemberBuild build, long seed) {
     SplittableRandom random = new SplittableRandom(seed + scenario.name().hashCode());
     this.scenario = scenario;
+    this.build = build;
     this.seed = seed;
     this.roundTrip = Duration.ofMillis(1L + random.nextInt(MAX_ROUND_TRIP_MILLIS));
     this.fleet =
@@ -86,7 +87,6 @@ final class ScenarioRun {
     this.time = fleet.time();
     this.steps = new ScheduleSteps(fleet);
     this.history = fleet.history();
-    this.fairSteps = build.fairSteps();
     fleet.useBuilds((node, at) -> build);
   }
 
@@ -97,7 +97,7 @@ final class ScenarioRun {
     fleet.afterEachRun(() -> invariants.damage().filter(any -> !isDamagedByScript)
         .ifPresent(damage -> violated(damage.guarantee(), damage.why())));
     DecisionChecks.watch(fleet);
-    FairnessCheck.watch(fleet, fairSteps);
+    FairnessCheck.watch(fleet, build.fairSteps());
     fleet.afterEachRun(() -> members.forEach(ScriptedMember::sampleQueries));
     fleet.afterEachRun(this::check);
     fleet.afterEachWork(this::spendBudget);
@@ -268,10 +268,19 @@ final class ScenarioRun {
     return digit;
   }
 
+  /** Runs the same scenario and seed on a separate cluster, with another instance of the script. */
+  GuaranteeScenario.Outcome repeatWith(Script other) {
+    return scenario.playedBy(other).run(build, seed);
+  }
+
   ScriptedMember start(FleetMember machine, WorkKind kind, Consumer<MemberBuilder> options) {
+    return start(machine, kind, (member, builder) -> options.accept(builder));
+  }
+
+  ScriptedMember start(FleetMember machine, WorkKind kind, BiConsumer<ScriptedMember, MemberBuilder> options) {
     machine.latency(new Latency(roundTrip, Duration.ZERO));
     ScriptedMember member = new ScriptedMember(this, machine, kind);
-    member.start(options);
+    member.start(builder -> options.accept(member, builder));
     members.add(member);
     return member;
   }

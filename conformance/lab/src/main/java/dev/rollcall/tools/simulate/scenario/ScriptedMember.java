@@ -12,6 +12,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.ClusterObserver;
 import dev.rollcall.ElectionListener;
+import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.Placement;
@@ -37,6 +38,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The application of a {@link ScriptedProcess}: it makes the script's calls, and records them and its work in
@@ -279,8 +281,12 @@ final class ScriptedMember extends ScriptedProcess {
 
   /** Opens an observer in this process. The names of its callbacks begin with "observer: ". */
   ClusterObserver openObserver() {
+    return openObserver(UnaryOperator.identity());
+  }
+
+  ClusterObserver openObserver(UnaryOperator<MembershipListener> decorator) {
     ListenerRecorder listener =
-        history.observer(node(), true, new ScriptedListener(event -> callback("observer: " + event)));
+        history.observer(node(), true, decorator.apply(new ScriptedListener(event -> callback("observer: " + event))));
     MachineClock clock = machine().clock();
     RunningObserver observer = new RunningObserver(process().store(), run().fleet().keys(), listener,
         new Supervisor(failure -> {}), process().newLoop(() -> {}), Runnable::run, clock::nanos, clock, () -> 0.5);
