@@ -102,11 +102,15 @@ public final class PlacementView {
   }
 
   /**
-   * Like {@link #hostsForRunning()}, but reads only the given nodes.
+   * Like {@link #hostsForRunning()}, but only among the given nodes. In a large cluster, it reads no others.
    *
    * @param onHeldBack called if a node is temporarily ineligible because its actors are starting or failing to start
    */
   public SortedMap<NodeId, NodeLoad> hostsForRunning(Collection<NodeId> sample, Runnable onHeldBack) {
+    if (Reads.isSmallCluster(process)) {
+      // A few range reads replace three requests per node.
+      registry.prefetch(this::declareHosts);
+    }
     EligibleHosts eligible = EligibleHosts.of(registry, sample);
     if (sample.stream().anyMatch(eligible::isHeldBack)) {
       onHeldBack.run();

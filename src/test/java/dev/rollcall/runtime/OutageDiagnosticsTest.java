@@ -23,6 +23,7 @@ class OutageDiagnosticsTest {
   private static final String LOCKED = "Database is locked";
   private static final String TIMED_OUT = "Operation timed out";
   private static final ActorId SHARD = ActorId.of("shard");
+  private static final ActorId AUDIT = ActorId.of("audit");
 
   private final MemoryStore store = new MemoryStore();
   private final HookedLink link = new HookedLink(store);
@@ -116,12 +117,13 @@ class OutageDiagnosticsTest {
         first -> assertThat(first).endsWith(TIMED_OUT), second -> assertThat(second).endsWith(LOCKED));
   }
 
-  /** Returns a member that requires an actor which {@code host} runs. Its requests queue in {@code workers}. */
+  /** Returns a member that requires two actors which {@code host} runs. Its requests queue in {@code workers}. */
   private ManualMember requirer(ManualMember host, List<Runnable> workers) {
+    List<ActorId> required = List.of(AUDIT, SHARD);
     ManualMember member = new ManualMember("n2", link, log,
-        all -> Environments.withActors(Environments.withWorkers(all, workers::add), List.of(SHARD), Optional.empty()));
+        all -> Environments.withActors(Environments.withWorkers(all, workers::add), required, Optional.empty()));
     ManualMember.join(host);
-    host.advanceUntilDone(host.driver().actors().activate(SHARD));
+    required.forEach(actor -> host.advanceUntilDone(host.driver().actors().activate(actor)));
     member.driver().join();
     return member;
   }
@@ -148,13 +150,15 @@ class OutageDiagnosticsTest {
     ManualMember member = requirer(host, workers);
     assertThat(reportsUnplaced(host, member, workers, false)).isFalse();
 
+    // One actor without a host makes the member recheck both with requests.
+    host.advanceUntilDone(host.driver().actors().deactivate(AUDIT));
     assertThat(reportsUnplaced(host, member, workers, true)).isFalse();
     assertThat(failedCalls).isPositive();
     assertThat(log.warnings("request given up")).isEmpty();
 
     host.advanceUntilDone(host.driver().actors().deactivate(SHARD));
     assertThat(reportsUnplaced(host, member, workers, false)).isFalse();
-    assertThat(host.driver().actors().count() + member.driver().actors().count()).isOne();
+    assertThat(host.driver().actors().count() + member.driver().actors().count()).isEqualTo(2);
   }
 
   @Test

@@ -24,18 +24,20 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Ensures that each of the application's required actors has a host. The task places them all after each join, and
- * retries failed placements every poll interval. It then rechecks one batch per lease, in case an actor was
+ * retries failed placements every poll interval. It then rechecks at least one batch per lease, in case an actor was
  * deactivated. Members that join together place a set of several batches only once; see {@link RequiredActorsClaim}.
+ *
+ * <p>Placing an actor costs a read even if it has a host. So the failure detector's poll first scans the batch, and the
+ * task places the batch only if an actor lacks a host, or if no scan has given a result for a lease.
  */
 public final class RequiredActorsTask extends MemberTask {
-  private static final int BATCH = 500;
-
   /** How often per poll interval a claim is updated by its holder, and read by the members that wait. */
   private static final int CLAIM_CHECKS = 8;
 
   private final MemberActors actors;
   private final OwnershipTable table;
   private final List<ActorId> required;
+  private final RequiredBatches batches;
   private final RequiredActorsClaim claim;
   private final Deadline nextReport = clock.deadline();
   private final Set<ActorId> missing = new TreeSet<>();
@@ -46,13 +48,13 @@ public final class RequiredActorsTask extends MemberTask {
   private Optional<Complaint> complaint = Optional.empty();
   private long incarnation;
   private boolean needsClaim;
-  private int next;
 
   public RequiredActorsTask(MemberContext member, MemberActors actors, OwnershipTable table, List<ActorId> required) {
     super(member);
     this.actors = actors;
     this.table = table;
     this.required = List.copyOf(required);
+    this.batches = new RequiredBatches(member.node.keys().actors(), required);
     this.claim = new RequiredActorsClaim(member, required);
     this.unplaced = Set.copyOf(required);
     missing.addAll(required);
@@ -68,9 +70,31 @@ public final class RequiredActorsTask extends MemberTask {
     complaint.filter(any -> member.wantsMembership()).ifPresent(found::add);
   }
 
+  private boolean isEnabled() {
+    return !required.isEmpty() && member.isActive() && member.wantsMembership();
+  }
+
+  @Override
+  protected Optional<SharedPoll> sharedPoll() {
+    // A claim is withdrawn when the task is due, so the scan must not postpone that.
+    if (!isEnabled() || !isDueSoon() || hasMissing() || !requests.isEmpty() || claim.isHeld()) {
+      return Optional.empty();
+    }
+    return batches.scan().map(scan -> new SharedPoll(scan::declareReads, snapshot -> {
+      switch (scan.check(snapshot)) {
+        case ALL_HOSTED -> {
+          batches.advance();
+          deadline.in(member.config.leaseDuration());
+        }
+        case SOME_WITHOUT_HOST -> deadline.now();
+        case INCOMPLETE -> {}
+      }
+    }));
+  }
+
   @Override
   protected long run() {
-    if (required.isEmpty() || !member.isActive() || !member.wantsMembership()) {
+    if (!isEnabled()) {
       return Deadline.NEVER;
     }
     if (!answered.isDone()) {
@@ -83,7 +107,7 @@ public final class RequiredActorsTask extends MemberTask {
     if (member.process().incarnation() != incarnation) {
       incarnation = member.process().incarnation();
       missing.addAll(required);
-      needsClaim = missing.size() > BATCH;
+      needsClaim = missing.size() > RequiredBatches.SIZE;
       deadline.now();
     }
     if (!deadline.isDue()) {
@@ -137,13 +161,13 @@ public final class RequiredActorsTask extends MemberTask {
   private long place() {
     needsClaim = false;
     missing.forEach(actor -> requests.put(actor, actors.placeRequired(actor)));
-    for (int left = Math.min(BATCH, required.size()); left > 0; left--) {
+    for (ActorId actor : batches.current()) {
       // Skip this member's own actors. A request to place a stopping actor would wait, and so delay the next batch.
-      if (table.entry(required.get(next)).claim() == Entry.Claim.FREE) {
-        requests.computeIfAbsent(required.get(next), actors::placeRequired);
+      if (table.entry(actor).claim() == Entry.Claim.FREE) {
+        requests.computeIfAbsent(actor, actors::placeRequired);
       }
-      next = (next + 1) % required.size();
     }
+    batches.advance();
     deadline.in(member.config.leaseDuration());
     answered = CompletableFuture.allOf(requests.values().toArray(CompletableFuture<?>[]::new));
     answered.whenComplete((all, failure) -> member.wake.run());
