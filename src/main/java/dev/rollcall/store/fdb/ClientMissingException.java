@@ -1,6 +1,7 @@
 package dev.rollcall.store.fdb;
 
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,12 @@ public final class ClientMissingException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
   private static final String VERSION = "7.3.79";
   private static final String LIBRARY_PROPERTY = "FDB_LIBRARY_PATH_FDB_C";
+
+  /** A function of the C API, as opposed to a part of a path or the name of fdb-java's own library. */
+  private static final Pattern FUNCTION = Pattern.compile("(?<![\\w/.-])_?fdb_(?!java)\\w+(?![\\w/.-])");
+
+  /** The JVM names the library that it loads, and then the linker names the one that failed: here, the same. */
+  private static final Pattern UNPACKED_LIBRARY_FAILED = Pattern.compile("(/[^:]*\\.library): \\1: ");
 
   private ClientMissingException(String message, Throwable cause) {
     super(message, cause);
@@ -67,8 +74,8 @@ public final class ClientMissingException extends IllegalStateException {
   }
 
   /**
-   * Returns what to do about a failure to load the native libraries. Apart from its text, the dynamic linker gives no
-   * information about a failure.
+   * Returns what to do about a failure to load the native libraries. The dynamic linker gives only a text, in the
+   * user's language, so only the names of files and symbols in it count. fdb-java and the JVM never translate theirs.
    *
    * @param system the system properties
    */
@@ -85,18 +92,19 @@ public final class ClientMissingException extends IllegalStateException {
     if (reason.contains("Illegal native access")) {
       return "start Java with --enable-native-access=" + (modular ? "fdb.java" : "ALL-UNNAMED");
     }
-    if (containsAny(reason, "undefined symbol: fdb_", "Symbol not found: _fdb_", "flat namespace '_fdb_")) {
+    if (FUNCTION.matcher(reason).find()) {
       return SAME_VERSIONS;
     }
-    if (failedToUnpack(root) || reason.contains(".library: failed to map segment")) {
+    if (failedToUnpack(root) || UNPACKED_LIBRARY_FAILED.matcher(reason).find()) {
       return "fdb-java unpacks a library into " + system.getProperty("java.io.tmpdir") + ", and loads it from there. "
           + "Set -Djava.io.tmpdir to a writable directory that has free space and is not mounted with noexec";
     }
-    if (containsAny(reason, "libfdb_c.so: wrong ELF class", "libfdb_c.so: invalid ELF", "libfdb_c.so: file too")) {
-      return "libfdb_c.so is damaged, or was built for another architecture. Replace it with one for "
+    // The linker gives a path only for a file that it has found.
+    if (reason.contains("/libfdb_c.so: ") || (reason.contains("libfdb_c.so: ") && reason.contains("ELFCLASS"))) {
+      return "libfdb_c.so is damaged, or was built for another system or architecture. Replace it with one for "
           + system.getProperty("os.arch");
     }
-    if (containsAny(reason, "libfdb_c.so: cannot open", "libfdb_c.so: No such file", "libfdb_c.dylib")) {
+    if (containsAny(reason, "libfdb_c.so: ", "libfdb_c.dylib")) {
       return installationAdvice(system);
     }
     return reason.startsWith("Could not initialize")

@@ -158,6 +158,20 @@ class FdbClientMissingTest {
     assertThat(advice(reason, "Linux", null)).contains(advice).doesNotContain("foundationdb-clients");
   }
 
+  /** glibc translates its messages, but not the names in them. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+      "libfdb_c.so: Kann die Shared-Object-Datei nicht öffnen: Datei oder Verzeichnis nicht gefunden | install the",
+      "libfdb_c.so: 共有オブジェクトファイルを開けません: そのようなファイルやディレクトリはありません | install the",
+      "libfdb_c.so: falsche ELF-Klasse: ELFCLASS32 | libfdb_c.so is damaged",
+      "/opt/fdb_client/libfdb_c.so: fichier trop court | libfdb_c.so is damaged",
+      UNPACKED + "Fehler beim Mappen des Shared Objects | fdb-java unpacks a library",
+      UNPACKED + "symbole indéfini : fdb_database_open_tenant | fdb-java and libfdb_c are of different versions",
+      "libgone.so: Kann die Shared-Object-Datei nicht öffnen | repair the problem"})
+  void the_advice_does_not_depend_on_the_language_of_the_linker(String reason, String advice) {
+    assertThat(advice(UNPACKED + reason, "Linux", null)).startsWith(advice);
+  }
+
   @Test
   void a_library_that_is_older_than_the_binding_is_not_blamed_on_the_settings() {
     FDBException error = new FDBException("This version of the FoundationDB Java binding is not supported by the "
