@@ -86,6 +86,9 @@ public interface Election {
    * or {@code drainTimeout} has elapsed. If the member is paused or partitioned for longer than its lease, a successor
    * may be elected while the job is still running; only the {@link #fence} then stops the job's writes.
    *
+   * <p>Store calls ignore interrupts. A job that blocks only in them must loop on {@link #isLeader}, or it delays a
+   * leave or a resignation for all of {@code drainTimeout}.
+   *
    * <p>A job that returns during a term is not run again until this member is re-elected. If the job throws, the member
    * gives up leadership and re-enters the election after one lease duration.
    */

@@ -56,6 +56,8 @@ public interface Store extends AutoCloseable {
    * run several times, and should have no side effects outside its transaction. In particular, a nested transaction,
    * such as another call of {@code run}, may be committed several times.
    *
+   * <p>An interrupt only ends the retries. An attempt ignores it, so a loop of calls needs its own condition to stop.
+   *
    * @param work must neither commit nor close the transaction. If it throws anything other than a conflict or an
    *     unavailable store, the exception propagates and nothing is applied
    * @throws OutcomeUnknownException if the outcome of the commit is unknown; the work is not retried, because it could

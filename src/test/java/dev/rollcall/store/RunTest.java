@@ -54,9 +54,22 @@ class RunTest {
     assertThatThrownBy(() -> retries.call(hopeless, transaction -> {
       write(transaction);
       return null;
-    })).isInstanceOf(ConflictException.class);
+    })).isInstanceOf(ConflictException.class).hasMessageStartingWith("each try within 20 ms conflicted");
     assertThat(runs).isGreaterThan(1);
     assertThat(stored()).isNull();
+  }
+
+  @Test
+  void a_conflict_on_an_interrupted_thread_is_not_blamed_on_contention() {
+    faults.add(Fault.CONFLICT);
+    Thread.currentThread().interrupt();
+    try {
+      assertThatThrownBy(() -> faulty.run(this::write)).isInstanceOf(ConflictException.class)
+          .hasMessageContaining("not retried because the thread is interrupted").hasMessageNotContaining("each try");
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
+    assertThat(runs).isOne();
   }
 
   @Test
