@@ -341,7 +341,8 @@ class LocksTest {
     link.cut();
     request(n1);
 
-    assertThatThrownBy(() -> n1.driver().lock("stock").acquire(Duration.ZERO)).isInstanceOf(TimeoutException.class)
+    assertThatThrownBy(() -> n1.driver().lock("stock").acquire(Duration.ofMillis(1)))
+        .isInstanceOf(TimeoutException.class)
         .hasMessageEndingWith("the store is unavailable or throttled");
   }
 
@@ -350,7 +351,18 @@ class LocksTest {
     granted(request(n1));
     request(n2);
 
+    assertThatThrownBy(() -> n2.driver().lock("stock").acquire(Duration.ofMillis(1)))
+        .isInstanceOf(TimeoutException.class)
+        .hasMessage("the lock stock was not acquired within 1 ms: n1 held it when it was last read");
+  }
+
+  @Test
+  void a_lock_timeout_of_zero_points_to_try_acquire() {
+    granted(request(n1));
+    request(n2);
+
     assertThatThrownBy(() -> n2.driver().lock("stock").acquire(Duration.ZERO)).isInstanceOf(TimeoutException.class)
-        .hasMessage("the lock stock was not acquired within 0 s: n1 held it when it was last read");
+        .hasMessageStartingWith("the lock stock was not acquired within 0 s: n1 held it when it was last read. ")
+        .hasMessageEndingWith("call tryAcquire()");
   }
 }
