@@ -25,7 +25,7 @@
  *   <dd>Stop the work: the role has ended, the request was withdrawn, or the member was closed.
  *   <dt>{@code SettingsMismatchException}, {@code DamagedValueException}, {@code UnsupportedFormatException},
  *       {@code StoreClosedException}, {@code ClientMissingException}, {@code DirectoryMissingException},
- *       {@code IOException}, {@code UnknownHostException}
+ *       {@code StoreRefusedException}, {@code IOException}, {@code UnknownHostException}
  *   <dd>Do not retry until the cause in the message has been repaired.
  *   <dt>{@code IllegalArgumentException}, {@code NullPointerException}, {@code IndexOutOfBoundsException},
  *       {@code NoSuchElementException}, {@code ClassCastException}, {@code UnsupportedOperationException}

@@ -8,9 +8,12 @@ import static dev.rollcall.store.fdb.FdbErrors.Meaning.UNAPPLIED;
 import static dev.rollcall.store.fdb.FdbErrors.Meaning.UNKNOWN;
 
 import com.apple.foundationdb.FDBException;
+import dev.rollcall.store.StoreRefusedException;
 import dev.rollcall.store.StoreUnavailableException;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -64,6 +67,9 @@ enum FdbErrors {
   /** An operator has locked a key range, for example for a bulk load. Added in FoundationDB 7.4. */
   TRANSACTION_REJECTED_RANGE_LOCKED(1242, UNAPPLIED, UNAPPLIED),
 
+  /** The cluster requires authorization, and does not trust this client. */
+  PERMISSION_DENIED(6000, UNAPPLIED, IN_FLIGHT),
+
   // The cluster requires tenants, so it never accepts a transaction of this store.
   TENANT_NAME_REQUIRED(2130, UNAPPLIED, UNAPPLIED),
   TENANT_NOT_FOUND(2131, UNAPPLIED, UNAPPLIED),
@@ -99,6 +105,11 @@ enum FdbErrors {
     /** Nothing was or will be applied: the call is not allowed in the transaction's current state. */
     MISUSE
   }
+
+  /** The errors that last until an operator acts. */
+  private static final Set<FdbErrors> PERMANENT = EnumSet.of(DATABASE_LOCKED, STORAGE_QUOTA_EXCEEDED,
+      TRANSACTION_REJECTED_RANGE_LOCKED, PERMISSION_DENIED, TENANT_NAME_REQUIRED, TENANT_NOT_FOUND, TENANTS_DISABLED,
+      ILLEGAL_TENANT_ACCESS, TENANT_REMOVED, TENANT_LOCKED);
 
   private static final Map<Integer, FdbErrors> BY_CODE = new HashMap<>();
 
@@ -143,7 +154,8 @@ enum FdbErrors {
     return switch (meaning) {
       case BAD_ARGUMENT -> new IllegalArgumentException(message, error);
       case MISUSE -> new IllegalStateException(message, error);
-      default -> new StoreUnavailableException(message, error);
+      default -> PERMANENT.contains(BY_CODE.get(error.getCode())) ? new StoreRefusedException(message, error)
+          : new StoreUnavailableException(message, error);
     };
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.apple.foundationdb.FDBException;
+import dev.rollcall.store.StoreRefusedException;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.fdb.FdbErrors.Meaning;
 import java.util.Arrays;
@@ -53,6 +54,20 @@ class FdbErrorsTest {
     assertThat(FdbErrors.exception(Meaning.UNAPPLIED, error, "a call"))
         .isInstanceOf(StoreUnavailableException.class).hasCause(error)
         .hasMessage("a call: FoundationDB: it says (1500)");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"TENANT_NAME_REQUIRED", "DATABASE_LOCKED", "PERMISSION_DENIED"})
+  void an_error_that_needs_an_operator_is_a_refusal(FdbErrors error) {
+    assertThat(FdbErrors.ofRead(new FDBException("it says", error.code()), "a call"))
+        .isInstanceOf(StoreRefusedException.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"TRANSACTION_TIMED_OUT", "PROCESS_BEHIND", "TAG_THROTTLED"})
+  void an_error_that_may_pass_is_not_a_refusal(FdbErrors error) {
+    assertThat(FdbErrors.ofRead(new FDBException("it says", error.code()), "a call"))
+        .isExactlyInstanceOf(StoreUnavailableException.class);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.cli;
 
 import dev.rollcall.store.OutcomeUnknownException;
+import dev.rollcall.store.StoreRefusedException;
 import dev.rollcall.store.StoreUnavailableException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,8 +23,18 @@ public interface StoreDiagnosis extends AutoCloseable {
   /** Records that the store has worked, so that no later finding advises creating a database. */
   default void storeAnswered() {}
 
-  /** Returns the message for an outage, given the operation that failed. */
-  default String describe(String failure) {
+  /**
+   * Returns the message for an outage. A refusal names its own cause, so the findings would only mislead.
+   *
+   * @param advice appended to the store's own message
+   */
+  default String describe(Throwable outage, String advice) {
+    String failure = outage.getMessage() + advice;
+    if (outage instanceof StoreRefusedException) {
+      return "the store refuses the request: " + failure + System.lineSeparator()
+          + "  The store answers, and this error is the cause. It lasts until an operator repairs it, or you use "
+          + "another database.";
+    }
     return Stream.concat(Stream.of("the store cannot be reached: " + failure), findings().stream())
         .collect(Collectors.joining(System.lineSeparator() + "  "));
   }
@@ -39,7 +50,7 @@ public interface StoreDiagnosis extends AutoCloseable {
       return work.run();
     } catch (RuntimeException e) {
       Throwable outage = outages(e).findFirst().orElseThrow(() -> e);
-      throw new BadInputException(describe(outage.getMessage() + advice));
+      throw new BadInputException(describe(outage, advice));
     }
   }
 

@@ -144,7 +144,7 @@ final class StatusCommand implements Callable<Integer> {
       observed.ifPresent(this::print);
       return observed.isPresent();
     } catch (StoreUnavailableException e) {
-      System.err.println(cluster.diagnosis().describe(e.getMessage()));
+      System.err.println(cluster.diagnosis().describe(e, ""));
       return cluster.clock().pause(interval);
     }
   }

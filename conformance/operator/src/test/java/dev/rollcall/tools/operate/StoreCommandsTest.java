@@ -3,6 +3,7 @@ package dev.rollcall.tools.operate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreRefusedException;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.FaultScript;
@@ -44,5 +45,16 @@ class StoreCommandsTest {
     }), (command + " --cluster orders").split(" "));
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).contains("timed out", DiagnosedStores.FINDING).doesNotContain("--cluster-file");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "doctor", "node --id n1 --address host:1"})
+  void a_permanent_error_is_named_as_the_cause(String command) {
+    CommandRun run = world.run(new DiagnosedStores(location -> {
+      throw new StoreRefusedException("a tenant is required", new IllegalStateException());
+    }), (command + " --cluster orders").split(" "));
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).startsWith("error: the store refuses the request: a tenant is required")
+        .doesNotContain("cannot be reached", DiagnosedStores.FINDING);
   }
 }
