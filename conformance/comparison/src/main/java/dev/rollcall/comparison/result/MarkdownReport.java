@@ -32,6 +32,7 @@ public final class MarkdownReport {
       new Row("Paused leader: stale unfenced writes", peer -> ifPaused(peer, peer.staleUnfenced(), "")),
       new Row("Paused leader: stale fenced writes", peer -> ifPaused(peer, peer.staleFenced(), "")),
       new Row("Idle: store requests per second", peer -> idle(peer, IdleCost::addedRequestsPerSecond, "")),
+      new Row("Idle: store commits per second", peer -> idle(peer, IdleCost::addedCommitsPerSecond, "")),
       new Row("Idle: CPU of all candidates, of one core", peer -> idle(peer, IdleCost::cpuPercent, " %")),
       lockRow("Free lock: median time to acquire", locks -> time(locks.freeMillis(), Statistics::median)),
       lockRow("One lock, 4 clients: turns per second", locks -> higherIsBetter(locks.turnsPerSecond(), "")),

@@ -68,7 +68,8 @@ public final class Comparison {
         List<Usage> usage = measureUsage(teams, "idle candidates" + at(roundTrip));
         for (int i = 0; i < teams.size(); i++) {
           teams.get(i).result(roundTrip).setIdle(new IdleCost(usage.get(i).requestsPerSecond(),
-              baseline.get(i).requestsPerSecond(), usage.get(i).cpuPercent()));
+              baseline.get(i).requestsPerSecond(), usage.get(i).commitsPerSecond(),
+              baseline.get(i).commitsPerSecond(), usage.get(i).cpuPercent()));
         }
       }
     } else if (!plan.faults().isEmpty()) {

@@ -20,10 +20,16 @@ public record EtcdServer(int port, String address, String version) implements Se
   }
 
   @Override
-  public long requests() throws IOException {
-    return get(port, "/metrics").lines().filter(line -> line.startsWith("grpc_server_msg_received_total"))
+  public Counters counters() throws IOException {
+    String metrics = get(port, "/metrics");
+    return new Counters(
+        sum(metrics, "grpc_server_msg_received_total"), sum(metrics, "etcd_server_proposals_committed_total"));
+  }
+
+  private static long sum(String metrics, String name) throws IOException {
+    return metrics.lines().filter(line -> line.startsWith(name))
         .map(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))).reduce(Long::sum)
-        .orElseThrow(() -> new IOException("etcd has no metric grpc_server_msg_received_total"));
+        .orElseThrow(() -> new IOException("etcd has no metric " + name));
   }
 
   private static String url(int port) {

@@ -72,15 +72,19 @@ public final class FdbServer implements Server {
   }
 
   @Override
-  public long requests() throws IOException, InterruptedException {
+  public Counters counters() throws IOException, InterruptedException {
     String status = cli("status json");
     long sum = 0;
     // Sum several counters: "started" counts only read version requests, and so misses transactions that reuse a read
     // version.
     for (String name : List.of("started", "read_requests", "committed", "conflicted")) {
-      sum += Long.parseLong(Loopback.find("\"" + name + "\"\\s*:\\s*\\{\\s*\"counter\"\\s*:\\s*(\\d+)", status));
+      sum += counter(status, name);
     }
-    return sum;
+    return new Counters(sum, counter(status, "committed"));
+  }
+
+  private static long counter(String status, String name) throws IOException {
+    return Long.parseLong(Loopback.find("\"" + name + "\"\\s*:\\s*\\{\\s*\"counter\"\\s*:\\s*(\\d+)", status));
   }
 
   private String cli(String command) throws IOException, InterruptedException {

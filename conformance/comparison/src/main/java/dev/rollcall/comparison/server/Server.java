@@ -10,6 +10,14 @@ public interface Server {
   /** Returns the product's name and version. */
   String version();
 
-  /** Returns how many requests the server has received. For FoundationDB: read versions, reads and commits. */
-  long requests() throws IOException, InterruptedException;
+  /** Returns the server's work since it started. */
+  Counters counters() throws IOException, InterruptedException;
+
+  /**
+   * A reading of a server's counters.
+   *
+   * @param requests the requests received. For FoundationDB: read versions, reads and commits
+   * @param commits the writes committed: transactions in FoundationDB and ZooKeeper, and Raft proposals in etcd
+   */
+  record Counters(long requests, long commits) {}
 }

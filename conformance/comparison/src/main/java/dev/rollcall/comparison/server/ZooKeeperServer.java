@@ -17,7 +17,7 @@ public record ZooKeeperServer(int port, String address, String version) implemen
     int port = Loopback.freePort();
     Path config = Files.write(data.resolve("zoo.cfg"),
         List.of("tickTime=" + session.toMillis() / 20, "dataDir=" + data, "clientPort=" + port,
-            "clientPortAddress=" + Loopback.HOST, "admin.enableServer=false", "4lw.commands.whitelist=mntr"));
+            "clientPortAddress=" + Loopback.HOST, "admin.enableServer=false", "4lw.commands.whitelist=mntr,srvr"));
     Process process = processes.startLogged(
         Processes.java(List.of("-Xmx256m"), "org.apache.zookeeper.server.ZooKeeperServerMain", config.toString()), log);
     String version = Loopback.awaitReady(process, log,
@@ -26,7 +26,10 @@ public record ZooKeeperServer(int port, String address, String version) implemen
   }
 
   @Override
-  public long requests() throws IOException {
-    return Long.parseLong(Loopback.find("zk_packets_received\\s+(\\d+)", Loopback.exchange(port, "mntr")));
+  public Counters counters() throws IOException {
+    String status = Loopback.exchange(port, "srvr");
+    // A standalone server numbers its transactions consecutively.
+    return new Counters(Long.parseLong(Loopback.find("Received: (\\d+)", status)),
+        Long.parseLong(Loopback.find("Zxid: 0x(\\p{XDigit}+)", status), 16));
   }
 }

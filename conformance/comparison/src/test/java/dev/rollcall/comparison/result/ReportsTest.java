@@ -24,7 +24,7 @@ class ReportsTest {
       List.of(3400.0, 999.6, 2960.0).forEach(peer::addFailover);
       peer.addHandover(33.4);
       peer.addPause(new PauseOutcome(false, 0, 0));
-      peer.setIdle(new IdleCost(8.5, 2.1, 3.42));
+      peer.setIdle(new IdleCost(8.5, 2.1, 1.9, 0.4, 3.42));
     }
     etcd.addPause(new PauseOutcome(true, 0, 2));
     etcd.addPause(new PauseOutcome(true, 0, 1));
@@ -44,6 +44,7 @@ class ReportsTest {
         | Paused leader: stale unfenced writes | 0 | 3 |
         | Paused leader: stale fenced writes | 0 | 0 |
         | Idle: store requests per second | 6.4 | 6.4 |
+        | Idle: store commits per second | 1.5 | 1.5 |
         | Idle: CPU of all candidates, of one core | 3.4 % | 3.4 % |
 
         Rounds: 3. Lease: 3 s. Idle window: 60 s. Seed: 42.
