@@ -14,7 +14,7 @@ import java.util.Optional;
  * Remembers that no probe has reached a joining node for a lease, although the cluster was running. Such a node must
  * not join alone when the others restart, because they could not reach it, and so could not join. The check
  * lapses if they do not return, because no peer is left to show that the address works again. Only a probe clears the
- * suspicion, so the node still {@linkplain GiveWayTask gives way} if they return later. Not thread-safe.
+ * suspicion, so the node still {@linkplain GiveWayTask gives way} if a majority returns. Not thread-safe.
  */
 final class AddressCheck {
   /** The failure timeouts for which the cluster must have no live member. They cover an ordinary restart. */

@@ -24,8 +24,8 @@ import java.util.TreeSet;
 /**
  * Handles a member with {@code joinAwaitsProbes} that is alone and has never been probed, while other nodes wait to
  * join. They cannot reach it, so they have no quorum. The member reports that. If the {@link AddressCheck} suspects its
- * address, it also gives way: it leaves, and joins again after they have. The first node of a cold start stays, because
- * a joiner with a wrong secret would otherwise stop a sound cluster.
+ * address, and they are a majority, it also gives way: it leaves, and joins again after they have. It stays for a
+ * single joiner, because neither of them can tell which is misconfigured. The first node of a cold start always stays.
  *
  * <p>If no node has joined after one failure timeout, the waiting nodes are unreachable too. The member then returns,
  * and does not give way to the same nodes again. They cannot take turns, because a failed check takes four failure
@@ -46,8 +46,11 @@ final class GiveWayTask extends MemberTask {
   /** The view that this member's leave creates. A later one shows a successor, even if that has left again. */
   private long viewAfterLeave;
 
-  /** @param sinceNanos when this incarnation was first seen Joining */
-  private record Joiner(Heartbeat latest, long sinceNanos) {}
+  /**
+   * @param latestNanos when the latest heartbeat was first seen
+   * @param sinceNanos when this incarnation was first seen Joining
+   */
+  private record Joiner(Heartbeat latest, long latestNanos, long sinceNanos) {}
 
   GiveWayTask(MemberContext member, AddressCheck address) {
     super(member);
@@ -88,7 +91,7 @@ final class GiveWayTask extends MemberTask {
     } else if (!deadline.isAhead()) {
       deadline.in(settings.pollInterval());
       review(member.readLenient(this::heartbeatsOfJoiners));
-      if (address.isSuspect() && !keptOut.isEmpty()
+      if (address.isSuspect() && isOutnumbered()
           && failedGroups.stream().noneMatch(group -> group.containsAll(keptOut))) {
         giveWay();
         return 0;
@@ -115,15 +118,21 @@ final class GiveWayTask extends MemberTask {
     heartbeats.forEach((node, heartbeat) -> {
       Joiner known = joiners.get(node);
       if (known == null || known.latest.incarnation() != heartbeat.incarnation()) {
-        joiners.put(node, new Joiner(heartbeat, clock.now()));
+        joiners.put(node, new Joiner(heartbeat, clock.now(), clock.now()));
         keptOut.remove(node);
       } else if (!known.latest.equals(heartbeat)) {
-        joiners.put(node, new Joiner(heartbeat, known.sinceNanos));
+        joiners.put(node, new Joiner(heartbeat, clock.now(), known.sinceNanos));
         if (clock.since(known.sinceNanos).compareTo(patience()) >= 0) {
           keptOut.add(node);
         }
       }
     });
+  }
+
+  /** Counts only running joiners, because the record of a crashed one can outlast the wait of its replacement. */
+  private boolean isOutnumbered() {
+    return joiners.entrySet().stream().filter(joiner -> keptOut.contains(joiner.getKey())
+        && clock.since(joiner.getValue().latestNanos).compareTo(member.config.leaseDuration()) < 0).count() > 1;
   }
 
   /** By this time, the check of an unreachable joiner has failed, so it cannot take the place of this member. */

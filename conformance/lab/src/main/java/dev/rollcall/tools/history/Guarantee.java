@@ -22,7 +22,7 @@ public enum Guarantee {
   MINORITY_IS_REPORTED(Kind.PROMISE),
   /**
    * With {@code joinAwaitsProbes}, a node that no peer has reached for a lease stays out until the cluster has had no
-   * live member for four failure timeouts. If it joins alone, it gives way to the nodes that return.
+   * live member for four failure timeouts. If it joins alone, it gives way if two or more nodes return.
    */
   UNREACHABLE_NODE_STAYS_OUT(Kind.PROMISE),
   /** A primary steps down if it reaches less than half of its quorum set. */

@@ -4,6 +4,8 @@ import static dev.rollcall.tools.history.Guarantee.MINORITY_IS_REPORTED;
 import static dev.rollcall.tools.history.Guarantee.UNREACHABLE_NODE_STAYS_OUT;
 
 import dev.rollcall.Complaint.Code;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeState;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.tools.simulate.cluster.Fleet;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Checks the health and the join of a node that its peers cannot reach, with fewer and more nodes than successors. */
@@ -200,43 +203,71 @@ final class ProbeScenarios extends ClusterScript {
     n1.leave();
     await(wrong.isPrimary(), PROBING);
 
-    ScriptedMember restarted = awaitingOutsider(run().fleet().replace(n1.machine()));
-    restarted.join();
+    List<ScriptedMember> sound = twoJoinersThatCannotReach(wrong);
 
-    await(viewIs(List.of(restarted)).and(restarted.isPrimary()), PATIENCE.plus(PROBING).plus(PROBING));
-    heal(List.of(restarted), List.of(wrong));
+    await(viewIs(sound).and(primaryAmong(sound)), PATIENCE.plus(PROBING).plus(PROBING));
+    heal(sound, List.of(wrong));
   }
 
-  @Checks(UNREACHABLE_NODE_STAYS_OUT)
-  void two_unreachable_nodes_do_not_take_turns() {
-    ScriptedMember first = joinedAloneAfterFailedCheck();
-    ScriptedMember second = awaitingOutsider(run().fleet().add());
-    partition(List.of(first), List.of(second));
+  @Checks({UNREACHABLE_NODE_STAYS_OUT, MINORITY_IS_REPORTED})
+  void a_node_that_joined_alone_does_not_give_way_to_a_single_node() {
+    // With this timeout, the record of a crashed joiner outlasts the wait of its replacement.
+    MembershipConfig config = MembershipConfig.DEFAULT.withFailureTimeout(PATIENCE.multipliedBy(2));
+    Supplier<ScriptedMember> outsiders = () -> awaitingOutsider(run().fleet().add(config, MemberSettings.of(config)));
+    ScriptedMember n1 = probingMembers(1).get(0);
+    ScriptedMember first = outsiders.get();
+    partitionOneWay(List.of(n1), List.of(first));
+    first.join();
+    pass(LEASE.minus(SOON));
+    n1.leave();
+    await(first.isPrimary(), PROBING);
+    ScriptedMember second = outsiders.get();
+    ScriptedMember replacement = outsiders.get();
+    partition(List.of(first), List.of(second, replacement));
 
     second.join();
 
+    keep(first.isPrimary(), PATIENCE.plus(PROBING));
+    expect(reports(first, Code.PEERS_UNREACHABLE, "cannot join: " + second, first + ":7000"));
+    either(second::leave, second::crash);
+    replacement.join();
+    keep(first.isPrimary(), LAPSE.plus(RECOVERY));
+    heal(List.of(first), List.of(replacement));
+    await(viewIs(List.of(first, replacement)).and(noMinorityAmong(List.of(first))), PROBING);
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void unreachable_nodes_do_not_take_turns() {
+    ScriptedMember first = joinedAloneAfterFailedCheck();
+    ScriptedMember second = awaitingOutsider(run().fleet().add());
+    ScriptedMember third = awaitingOutsider(run().fleet().add());
+    partition(List.of(first), List.of(second, third));
+    partition(List.of(second), List.of(third));
+
+    second.join();
+    third.join();
+
     await(reports(first, Code.JOIN_WAITING, "It has left"), PATIENCE.plus(PROBING));
     await(first.isPrimary(), FAILURE_TIMEOUT.plus(PROBING));
-    keep(first.isPrimary().and(not(second.isInView())), LAPSE.plus(RECOVERY));
-    expect(reports(first, Code.PEERS_UNREACHABLE, "cannot join: " + second, first + ":7000"));
+    keep(first.isPrimary().and(viewIs(List.of(first))), LAPSE.plus(RECOVERY));
+    expect(reports(first, Code.PEERS_UNREACHABLE, "cannot join: " + second + " " + third, first + ":7000"));
+    heal(List.of(first, second), List.of(third));
     heal(List.of(first), List.of(second));
-    await(viewIs(List.of(first, second)).and(noMinorityAmong(List.of(first))), PROBING);
+    await(viewIs(List.of(first, second, third)).and(noMinorityAmong(List.of(first))), PROBING);
   }
 
   @Checks(MINORITY_IS_REPORTED)
   void an_unreachable_first_node_stays_and_names_the_nodes_that_it_keeps_out() {
     run().fleet().network().enableProbes();
     ScriptedMember first = joined(awaitingOutsider(run().fleet().add()));
-    ScriptedMember second = awaitingOutsider(run().fleet().add());
-    partitionOneWay(List.of(second), List.of(first));
     Duration beforeJoin = now();
 
-    second.join();
+    List<ScriptedMember> sound = twoJoinersThatCannotReach(first);
 
-    awaitAt(reports(first, Code.PEERS_UNREACHABLE, "cannot join: " + second, first + ":7000"),
+    awaitAt(reports(first, Code.PEERS_UNREACHABLE, "cannot join: " + sound.get(0), first + ":7000"),
         beforeJoin.plus(PATIENCE), PROBING);
     keep(first.isPrimary(), LEASE);
-    either(second::leave, second::crash);
+    either(() -> sound.forEach(ScriptedMember::leave), () -> sound.forEach(ScriptedMember::crash));
     await(noMinorityAmong(List.of(first)), RECOVERY);
   }
 
@@ -246,23 +277,21 @@ final class ProbeScenarios extends ClusterScript {
     // The blocked stop prolongs the leave. It is a service, so that the listener's thread can still complete futures.
     wrong.take(WorkKind.SERVICE, "x");
     wrong.block("stop x");
-    ScriptedMember sound = awaitingOutsider(run().fleet().add());
-    partitionOneWay(List.of(sound), List.of(wrong));
-    sound.join();
-    await(reports(wrong, Code.PEERS_UNREACHABLE), PATIENCE.plus(PROBING));
+    List<ScriptedMember> sound = twoJoinersThatCannotReach(wrong);
+    await(reports(wrong, Code.PEERS_UNREACHABLE, sound.get(0) + " " + sound.get(1)), PATIENCE.plus(PROBING));
 
     either(() -> {
       Call<?> join = wrong.join();
       keep(not(join.isDone()), DETECTION);
       wrong.unblock("stop x");
-      await(sound.isPrimary(), RECOVERY);
-      heal(List.of(sound), List.of(wrong));
-      await(join.isDone().and(viewIs(List.of(wrong, sound))), RECOVERY);
+      await(primaryAmong(sound), RECOVERY);
+      heal(sound, List.of(wrong));
+      await(join.isDone().and(viewIs(List.of(wrong, sound.get(0), sound.get(1)))), RECOVERY);
     }, () -> {
       either(wrong::leave, wrong::evict);
       pass(PROBING);
       wrong.unblock("stop x");
-      await(sound.isPrimary(), RECOVERY);
+      await(primaryAmong(sound), RECOVERY);
       keep(wrong.isStoredAs(NodeState.LEFT), FAILURE_TIMEOUT.plus(PROBING));
     });
   }
@@ -273,6 +302,13 @@ final class ProbeScenarios extends ClusterScript {
     n1.leave();
     await(wrong.isPrimary(), LAPSE.plus(RECOVERY));
     return wrong;
+  }
+
+  private List<ScriptedMember> twoJoinersThatCannotReach(ScriptedMember member) {
+    List<ScriptedMember> joiners = Stream.generate(() -> awaitingOutsider(run().fleet().add())).limit(2).toList();
+    partitionOneWay(joiners, List.of(member));
+    joiners.forEach(ScriptedMember::join);
+    return joiners;
   }
 
   private ScriptedMember keptOutBy(ScriptedMember peer) {
