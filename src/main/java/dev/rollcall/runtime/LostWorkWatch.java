@@ -20,8 +20,8 @@ import java.util.function.Supplier;
  * but such an error can also abort a change of ownership, or the handler that would report a transaction's outcome.
  * Nothing repeats those. The error alone is no reason for a restart, because most members recover from it.
  *
- * <p>A false alarm restarts a sound process, and is worse than a missed one. So no work counts as stuck while it may be
- * waiting for the application, or in a queue that moves.
+ * <p>A false alarm restarts a sound process, and is worse than a missed one. So the deadline is paused while work may
+ * be waiting for the application, or in a queue that moves.
  */
 final class LostWorkWatch extends MemberTask {
   /** Work is suspect if it is found unfinished within this many leases after the error. */
@@ -38,6 +38,8 @@ final class LostWorkWatch extends MemberTask {
   private final Set<Object> suspects = new HashSet<>();
   /** When the suspects count as stuck. They share one deadline, because they may be waiting for each other. */
   private final Deadline stuck = clock.deadline();
+  /** The time that was left until {@link #stuck} at the latest review. A wait pauses the deadline there. */
+  private Duration timeLeft = Duration.ZERO;
   private volatile boolean isSuspecting;
   private volatile boolean isStuck;
 
@@ -113,9 +115,12 @@ final class LostWorkWatch extends MemberTask {
     boolean hasProgressed = suspects.retainAll(unfinished);
     boolean hasNewSuspects = isSuspecting && suspects.addAll(unfinished);
     boolean isWaiting = member.dispatcher.isBusy(unfinished.contains(Code.PLACEMENT_BLOCKED));
-    if (hasProgressed || hasNewSuspects || isWaiting) {
+    if (hasProgressed || hasNewSuspects) {
       stuck.in(stuckTime());
+    } else if (isWaiting) {
+      stuck.in(timeLeft);
     }
+    timeLeft = Duration.ofNanos(stuck.left());
     isSuspecting = suspectUntil.isAhead();
   }
 

@@ -49,19 +49,42 @@ class LostWorkWatchTest {
     return member.driver().health().needsRestart();
   }
 
-  @Test
-  void a_member_that_has_lost_a_placement_needs_a_restart() {
+  private CompletableFuture<?> losePlacement() {
     ManualMember.join(member);
     inStore.add(() -> {
       throw StoreUnavailableException.withoutStackTrace("injected failure");
     });
+    return member.driver().actors().place(ActorId.of("a"));
+  }
 
-    CompletableFuture<?> placed = member.driver().actors().place(ActorId.of("a"));
+  @Test
+  void a_member_that_has_lost_a_placement_needs_a_restart() {
+    CompletableFuture<?> placed = losePlacement();
     ManualMember.advance(LEASE.multipliedBy(3), member);
     assertThat(needsRestart()).isFalse();
     ManualMember.advance(LEASE.multipliedBy(2), member);
 
     assertThat(placed).isNotDone();
+    assertThat(needsRestart()).isTrue();
+  }
+
+  /** The reviews during the wait are late, as on a loaded machine. */
+  @Test
+  void a_wait_for_the_application_pauses_the_deadline_and_does_not_restart_it() {
+    losePlacement();
+    ManualMember.advance(LEASE.multipliedBy(3), member);
+
+    member.listener().onEvent(activated -> {
+      for (int i = 0; i < 100; i++) {
+        member.pauseFor(ManualMember.SETTINGS.pollInterval().multipliedBy(2));
+        member.driver().run();
+      }
+    });
+    member.driver().actors().activate(ActorId.of("unrelated"));
+
+    ManualMember.advance(LEASE.dividedBy(2), member);
+    assertThat(needsRestart()).isFalse();
+    ManualMember.advance(LEASE, member);
     assertThat(needsRestart()).isTrue();
   }
 
