@@ -42,7 +42,7 @@ public interface MemberMetrics {
   /**
    * Invoked for each listener event, on any of the member's threads. An event that stops the application's work can be
    * counted after its callback. Other callbacks and futures wait for their counts, but only for a limited time: 50 ms
-   * or a second, depending on the thread.
+   * or a second, depending on the thread. A count that is queued behind a slow log line delays them by at most 50 ms.
    *
    * @param name the name of the listener method
    */

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.MemberMetrics;
+import dev.rollcall.runtime.loop.Diagnostics;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,10 +19,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that callbacks and futures do not overtake a log and metrics that take 10 ms for each write. They may after
- * their time limit, so a stalled machine cannot fail these tests.
+ * their time limit, so a stalled machine cannot fail these tests. Also tests those limits.
  */
 class SlowDiagnosticsTest {
   private static final Duration WAIT = Duration.ofSeconds(1);
@@ -40,10 +45,11 @@ class SlowDiagnosticsTest {
     }
   };
   private ManualMember n1;
+  private volatile Duration writeTime = Duration.ofMillis(10);
 
   private void write(String what) {
     if (Thread.currentThread().getName().endsWith("-diagnostics")) {
-      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+      LockSupport.parkNanos(writeTime.toNanos());
     }
     written.add(what);
   }
@@ -141,5 +147,41 @@ class SlowDiagnosticsTest {
     n1.advanceUntilDone(n1.driver().resign());
 
     assertWrittenFirst("primaryElected", WAIT, check -> onEvent("primaryElected", check));
+  }
+
+  @Test
+  void a_future_waits_longer_for_a_count_than_for_the_log() {
+    start(all -> all);
+    n1.advanceUntilDone(n1.driver().actors().activate(CART));
+    writeTime = BRIEF_WAIT.multipliedBy(3);
+
+    assertWrittenFirst("deactivated", WAIT, check -> n1.driver().actors().deactivate(CART).thenRun(check));
+  }
+
+  /** Judges the fastest of several lookups, because a stall of the machine can delay any one of them. */
+  @ParameterizedTest
+  @ValueSource(strings = {"line", "count line", "line count"})
+  void a_slow_log_line_delays_a_lookup_only_briefly(String writes) {
+    start(all -> all);
+    Diagnostics diagnostics = n1.core().diagnostics;
+
+    List<Duration> delays = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      CompletableFuture<Void> lineWritten = new CompletableFuture<>();
+      for (String write : writes.split(" ", -1)) {
+        if (write.equals("line")) {
+          diagnostics.execute(lineWritten::join);
+        } else {
+          n1.core().countEvent("deactivated");
+        }
+      }
+      long began = System.nanoTime();
+      n1.advanceUntilDone(n1.driver().actors().locate(CART));
+      delays.add(Duration.ofNanos(System.nanoTime() - began));
+      lineWritten.complete(null);
+      diagnostics.flush().join();
+    }
+
+    assertThat(Collections.min(delays)).isLessThan(BRIEF_WAIT.multipliedBy(4));
   }
 }

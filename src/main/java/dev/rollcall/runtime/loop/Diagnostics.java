@@ -22,19 +22,21 @@ import org.jspecify.annotations.Nullable;
  * {@link #useThread}, as in virtual time, the caller writes them.
  *
  * <p>Only a stop may overtake these writes. A start callback or the completion of a future first waits for them, for a
- * limited time. Thread-safe.
+ * limited time: 50 ms for the log, and a second for the metrics. Thread-safe.
  */
 public final class Diagnostics implements Executor {
-  /** Bounds the memory while the log or the metrics block. The excess is dropped, except for counts. */
+  /** Bounds the memory while the log or the metrics block. The excess is dropped, except for events. */
   private static final int MAX_PENDING = 65_536;
   private static final Duration WAIT = Duration.ofSeconds(1);
   private static final Duration BRIEF_WAIT = Duration.ofMillis(50);
 
-  /** When each unfinished write was queued, oldest first. */
-  private final Queue<Long> queuedNanos = new ConcurrentLinkedQueue<>();
+  /** The unfinished writes, oldest first. */
+  private final Queue<Write> pending = new ConcurrentLinkedQueue<>();
   /** How often each count is due beyond that bound. */
   private final Map<String, Long> excess = new ConcurrentHashMap<>();
   private volatile @Nullable ThreadPoolExecutor writer;
+
+  private record Write(boolean isCount, long queuedNanos) {}
 
   /** Writes on one thread from now on, which starts on demand and ends when it has been idle for the given time. */
   public void useThread(ThreadFactory factory, long idleSeconds) {
@@ -49,19 +51,27 @@ public final class Diagnostics implements Executor {
     writer = single;
   }
 
+  /** Queues a log line. */
   @Override
-  public void execute(Runnable write) {
+  public void execute(Runnable line) {
     if (hasRoom()) {
-      enqueueWrite(write);
+      enqueueWrite(false, line);
     }
   }
 
-  /** Like {@link #execute}, but drops nothing: in a full queue, the increments of one name share one place. */
-  void count(String name, Runnable increment) {
+  /** Queues a call of the metrics. */
+  public void count(Runnable increment) {
     if (hasRoom()) {
-      enqueueWrite(increment);
+      enqueueWrite(true, increment);
+    }
+  }
+
+  /** Like {@link #count}, but drops nothing: in a full queue, the increments of one name share one place. */
+  void countEvent(String name, Runnable increment) {
+    if (hasRoom()) {
+      enqueueWrite(true, increment);
     } else if (excess.merge(name, 1L, Long::sum) == 1) {
-      enqueueWrite(() -> {
+      enqueueWrite(true, () -> {
         for (long due = Objects.requireNonNull(excess.remove(name)); due > 0; due--) {
           increment.run();
         }
@@ -74,17 +84,17 @@ public final class Diagnostics implements Executor {
     return single == null || single.getQueue().size() < MAX_PENDING;
   }
 
-  private void enqueueWrite(Runnable write) {
+  private void enqueueWrite(boolean isCount, Runnable write) {
     if (writer == null) {
       write.run();
       return;
     }
-    queuedNanos.add(System.nanoTime());
+    pending.add(new Write(isCount, System.nanoTime()));
     enqueue(() -> {
       try {
         write.run();
       } finally {
-        queuedNanos.poll();
+        pending.poll();
       }
     });
   }
@@ -111,7 +121,7 @@ public final class Diagnostics implements Executor {
     return CompletableFuture.runAsync(() -> {}, this::enqueue);
   }
 
-  /** Waits for the pending writes, until the oldest has been pending for a second. */
+  /** Waits for the pending writes, until the oldest has been pending for a second, or a log line for 50 ms. */
   public void awaitPending() {
     awaitPending(WAIT);
   }
@@ -123,22 +133,51 @@ public final class Diagnostics implements Executor {
 
   /** The limit counts from the oldest write, so a blocked log costs this time once, and not once for each caller. */
   private void awaitPending(Duration limit) {
-    Long oldest = queuedNanos.peek();
-    long left = oldest == null ? 0 : limit.toNanos() - (System.nanoTime() - oldest);
-    if (left > 0) {
-      awaitFlush(Duration.ofNanos(left));
+    Write oldest = pending.peek();
+    if (oldest == null) {
+      return;
     }
+    long left = nextWait(oldest, limit);
+    if (left > 0) {
+      CompletableFuture<Void> written = flush();
+      while (left > 0 && timesOut(written, left)) {
+        left = nextWait(oldest, limit);
+      }
+    }
+  }
+
+  /** Returns the nanoseconds of the next wait. Even that for a count is brief, because a slow line may follow it. */
+  private long nextWait(Write oldest, Duration limit) {
+    Write current = pending.peek();
+    return Math.min(nanosLeft(limit, oldest.queuedNanos),
+        current == null || current.isCount ? BRIEF_WAIT.toNanos() : nanosLeft(BRIEF_WAIT, current.queuedNanos));
+  }
+
+  /** Waits for a write on another thread, until 50 ms after the given {@link System#nanoTime}. */
+  public static void awaitBriefly(CompletableFuture<Void> written, long sinceNanos) {
+    timesOut(written, nanosLeft(BRIEF_WAIT, sinceNanos));
   }
 
   /** Waits for a {@link #flush}, for at most the given time. */
   public void awaitFlush(Duration atMost) {
+    timesOut(flush(), atMost.toNanos());
+  }
+
+  private static long nanosLeft(Duration limit, long sinceNanos) {
+    return limit.toNanos() - (System.nanoTime() - sinceNanos);
+  }
+
+  /** Waits for a write, and returns whether the time has run out. An interrupt also ends the wait. */
+  private static boolean timesOut(CompletableFuture<Void> written, long nanos) {
     try {
-      flush().get(atMost.toNanos(), TimeUnit.NANOSECONDS);
+      written.get(nanos, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
       // The log or the metrics block, so this cannot be reported.
+      return e instanceof TimeoutException;
     }
+    return false;
   }
 
   /** Ends the thread as soon as it is idle. Later writes are still accepted, because callbacks can outlast a member. */

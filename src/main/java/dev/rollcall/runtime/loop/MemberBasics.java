@@ -66,7 +66,7 @@ public class MemberBasics {
   /** Counts a callback without waiting for the metrics. */
   public final void countEvent(String name) {
     if (hasMetrics) {
-      diagnostics.count(name, () -> metrics.event(name));
+      diagnostics.countEvent(name, () -> metrics.event(name));
     }
   }
 
