@@ -25,10 +25,12 @@ import org.jspecify.annotations.Nullable;
  * limited time: 50 ms for the log, and a second for the metrics. Thread-safe.
  */
 public final class Diagnostics implements Executor {
+  /** How long a thread that may also have to stop work waits for a write. */
+  public static final Duration BRIEF_WAIT = Duration.ofMillis(50);
+
   /** Bounds the memory while the log or the metrics block. The excess is dropped, except for events. */
   private static final int MAX_PENDING = 65_536;
   private static final Duration WAIT = Duration.ofSeconds(1);
-  private static final Duration BRIEF_WAIT = Duration.ofMillis(50);
 
   /** The unfinished writes, oldest first. */
   private final Queue<Write> pending = new ConcurrentLinkedQueue<>();
@@ -151,11 +153,6 @@ public final class Diagnostics implements Executor {
     Write current = pending.peek();
     return Math.min(nanosLeft(limit, oldest.queuedNanos),
         current == null || current.isCount ? BRIEF_WAIT.toNanos() : nanosLeft(BRIEF_WAIT, current.queuedNanos));
-  }
-
-  /** Waits for a write on another thread, until 50 ms after the given {@link System#nanoTime}. */
-  public static void awaitBriefly(CompletableFuture<Void> written, long sinceNanos) {
-    timesOut(written, nanosLeft(BRIEF_WAIT, sinceNanos));
   }
 
   /** Waits for a {@link #flush}, for at most the given time. */
