@@ -44,6 +44,10 @@ class ReleasedProgramsTest {
     static Regression falseRestart(String name, Function<SimulatedPrograms, String> program) {
       return new Regression(name, program, "05cf67cb", "no restart", Map.of("6b990db4", "needs a restart"));
     }
+
+    static Regression displaced(String name, Function<SimulatedPrograms, String> program) {
+      return new Regression(name, program, "6b990db4", "stays", Map.of("7feed2a3", "leaves"));
+    }
   }
 
   private static final List<Regression> REGRESSIONS = List.of(
@@ -70,7 +74,14 @@ class ReleasedProgramsTest {
       new Regression("keptOutDuringMaintenance", SimulatedPrograms::keptOutDuringMaintenance, "05cf67cb",
           "members: [n1, n2, n3]", Map.of("6b990db4", "members: [n4]")),
       new Regression("healedJoinerAlone", SimulatedPrograms::healedJoinerAlone, "05cf67cb",
-          "members: [n2]", Map.of("05cf67cb", "members: []")));
+          "members: [n2]", Map.of("05cf67cb", "members: []")),
+      Regression.displaced("wrongSecret", SimulatedPrograms::wrongSecret),
+      Regression.displaced("wrongSecretRestarts", SimulatedPrograms::wrongSecretRestarts),
+      Regression.displaced("wrongSecretRenamed", SimulatedPrograms::wrongSecretRenamed),
+      new Regression("stuckBesideTraffic", SimulatedPrograms::stuckBesideTraffic, "6b990db4",
+          "needs a restart", Map.of("7feed2a3", "no restart")),
+      new Regression("blockedCountOfElection", SimulatedPrograms::blockedCountOfElection, "6b990db4",
+          "[primaryElected, leaseLost]", Map.of("7feed2a3", "[leaseLost, primaryElected]")));
 
   @TestFactory
   List<DynamicTest> a_program_that_one_release_broke_works_on_the_others_and_on_this_build() {

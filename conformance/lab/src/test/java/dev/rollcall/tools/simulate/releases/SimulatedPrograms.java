@@ -8,16 +8,21 @@ import dev.rollcall.ActorListener;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.LeastLoaded;
+import dev.rollcall.MemberMetrics;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PlacementStrategy;
+import dev.rollcall.PrimaryInfo;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.runtime.placement.Packing;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.Fleet;
@@ -280,6 +285,63 @@ public final class SimulatedPrograms implements AutoCloseable {
     return restartWithin(9, member);
   }
 
+  /** After an oversized allocation, one store call hangs. Every two leases, another actor opens in half a lease. */
+  public String stuckBesideTraffic() {
+    long lease = CONFIG.leaseDuration().toMillis();
+    AtomicBoolean losesCall = new AtomicBoolean();
+    FleetMember member = join(store -> new ForwardingStore(store) {
+      @Override
+      protected Transaction wrap(Transaction transaction) {
+        if (losesCall.getAndSet(false)) {
+          block(20 * lease);
+        }
+        return transaction;
+      }
+    }, builder -> builder.listener(OVERSIZED_BUFFER).actorFactory((shard, fence) -> {
+      block(lease / 2);
+      return () -> {};
+    }));
+    fleet.time().pass(Duration.ofMillis(100));
+    losesCall.set(true);
+    member.api().actors().activate(SHARD);
+    for (int i = 0; i < 6; i++) {
+      fleet.time().pass(CONFIG.leaseDuration().multipliedBy(2));
+      member.api().actors().activate(ActorId.of("other" + i));
+    }
+    return restartWithin(2, member);
+  }
+
+  /** A member becomes primary, and its metrics block for three leases while they count that event. */
+  public String blockedCountOfElection() {
+    List<String> events = new ArrayList<>();
+    AtomicBoolean blocks = new AtomicBoolean();
+    FleetMember first = join(builder -> builder);
+    join(builder -> builder.metrics(new MemberMetrics() {
+      @Override
+      public void event(String name) {
+        if (name.equals("primaryElected") && blocks.getAndSet(false)) {
+          block(CONFIG.leaseDuration().toMillis() * 3);
+        }
+      }
+    }).listener(new MembershipListener() {
+      @Override
+      public void primaryElected(PrimaryInfo primary) {
+        events.add("primaryElected");
+      }
+
+      @Override
+      public void leaseLost() {
+        events.add("leaseLost");
+      }
+    }));
+    fleet.time().pass(CONFIG.leaseDuration());
+    events.clear();
+    blocks.set(true);
+    await(first.leave());
+    fleet.time().pass(CONFIG.leaseDuration().multipliedBy(4));
+    return events.stream().distinct().toList().toString();
+  }
+
   private static void runOutOfMemory() {
     throw new OutOfMemoryError("Requested array size exceeds VM limit");
   }
@@ -303,10 +365,54 @@ public final class SimulatedPrograms implements AutoCloseable {
 
   /** n2 is kept out until the only member has left. Its address works from then on, but no peer can show that. */
   public String healedJoinerAlone() {
+    healKeptOutNode();
+    return viewAfterFifteenLeases();
+  }
+
+  private FleetMember healKeptOutNode() {
     FleetMember first = withKeptOutNode(1).get(0);
     await(first.leave());
     fleet.network().heal(first, fleet.node(2));
-    return viewAfterFifteenLeases();
+    return fleet.node(2);
+  }
+
+  /** That healed node serves alone, and a process with a wrong secret starts beside it. */
+  public String wrongSecret() {
+    return besideWrongSecret(wrong -> wrong);
+  }
+
+  /** The same, but that process is restarted because it does not become ready. */
+  public String wrongSecretRestarts() {
+    return besideWrongSecret(wrong -> {
+      wrong.crash();
+      return wrong;
+    });
+  }
+
+  /** The same, but its replacement has a new id. */
+  public String wrongSecretRenamed() {
+    return besideWrongSecret(wrong -> {
+      wrong.crash();
+      return fleet.add();
+    });
+  }
+
+  /** @param next returns the node that has the wrong secret for the next 2.5 leases */
+  private String besideWrongSecret(UnaryOperator<FleetMember> next) {
+    FleetMember sound = healKeptOutNode();
+    Fleets.await(fleet, "the healed node serves", sound::isPrimary, timeouts(fleet, 6, 0));
+    FleetMember wrong = fleet.add();
+    for (int i = 0; i < 7; i++) {
+      fleet.network().partition(sound, wrong);
+      if (!wrong.isRunning()) {
+        startAwaitingProbes(wrong);
+      }
+      if (fleet.passUntil(() -> !sound.isPrimary(), CONFIG.leaseDuration().multipliedBy(5).dividedBy(2)).isPresent()) {
+        return "leaves";
+      }
+      wrong = next.apply(wrong);
+    }
+    return "stays";
   }
 
   /** Starts the given number of sound members, which it returns, and one more node that their probes do not reach. */
@@ -333,10 +439,14 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   private FleetMember join(UnaryOperator<MemberBuilder> application) {
+    return join(store -> store, application);
+  }
+
+  private FleetMember join(UnaryOperator<Store> link, UnaryOperator<MemberBuilder> application) {
     return joinWith(simulated -> {
       NodeContext node = simulated.context();
-      MemberBuilder builder =
-          new MemberBuilder(node.keys(), node.self(), node.store()).clock(node.clock()).wallClock(node.wallClock());
+      MemberBuilder builder = new MemberBuilder(node.keys(), node.self(), link.apply(node.store()))
+          .clock(node.clock()).wallClock(node.wallClock());
       return application.apply(builder).assemble(simulated.platform());
     });
   }
