@@ -16,6 +16,7 @@ public final class SwitchedProbes implements PeerProbes {
   private volatile boolean onlyTheProbed;
   private volatile long incarnation;
   private volatile boolean closed;
+  private volatile boolean failsToBecome;
   /** The peers exempt from {@link #holdAnswers}; null if no probe results are withheld. */
   private volatile Set<NodeId> held;
 
@@ -56,6 +57,10 @@ public final class SwitchedProbes implements PeerProbes {
     return probed;
   }
 
+  public void failNextBecome() {
+    failsToBecome = true;
+  }
+
   /** Returns the incarnation with which the member answers probes. */
   public long incarnation() {
     return incarnation;
@@ -76,6 +81,10 @@ public final class SwitchedProbes implements PeerProbes {
 
   @Override
   public void become(long incarnation) {
+    if (failsToBecome) {
+      failsToBecome = false;
+      throw new IllegalStateException("thrown by the test");
+    }
     this.incarnation = incarnation;
   }
 

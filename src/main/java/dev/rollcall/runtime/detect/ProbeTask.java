@@ -56,8 +56,9 @@ public final class ProbeTask extends MemberTask {
       return Deadline.NEVER;
     }
     if (member.process().incarnation() != incarnation) {
+      // Notify the probes first, so that the next run tries again if they throw.
+      probes.become(member.process().incarnation());
       incarnation = member.process().incarnation();
-      probes.become(incarnation);
       deadline.now();
     }
     if (incarnation == 0) {

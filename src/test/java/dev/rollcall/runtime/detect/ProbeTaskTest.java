@@ -66,6 +66,16 @@ class ProbeTaskTest {
   }
 
   @Test
+  void a_member_answers_probes_although_its_first_attempt_to_set_the_incarnation_has_thrown() {
+    SwitchedProbes failing = new SwitchedProbes();
+    failing.failNextBecome();
+    ManualMember alone = new ManualMember("n1", new MemoryStore(), ManualMember.SETTINGS, failing);
+    ManualMember.join(alone);
+    alone.advance(POLL.multipliedBy(2));
+    assertThat(failing.incarnation()).isPositive().isEqualTo(alone.driver().process().incarnation());
+  }
+
+  @Test
   void a_member_keeps_probing_the_same_peers_during_a_store_outage() {
     link.cutOff();
     members[2].advance(POLL.multipliedBy(10));
