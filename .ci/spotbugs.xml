@@ -141,6 +141,6 @@
   <!-- The compared hashes are cache keys, not secrets. -->
   <Match>
     <Bug pattern="UNSAFE_HASH_EQUALS"/>
-    <Class name="~dev\.rollcall\.conformance\.verify\.jobs\.ResultCache"/>
+    <Class name="~dev\.rollcall\.conformance\.verify\.(Simulations|jobs\.ResultCache)"/>
   </Match>
 </FindBugsFilter>
