@@ -166,7 +166,8 @@ class ReadExemptionTest {
   }
 
   private static void acquiresOrWaits(TestProcess process) {
-    StepGroup.perform(process.context.forElections(), process.state, acquisition(process)).orElseThrow();
+    assertThat(StepGroup.perform(process.context.forElections(), process.state, acquisition(process)).orElseThrow())
+        .map(Result::thrown).containsOnlyNulls();
   }
 
   @Test
