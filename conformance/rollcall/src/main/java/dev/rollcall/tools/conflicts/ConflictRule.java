@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
  * Exploration cannot show this by comparing states, because nothing happens between a step's reads and its commit. Not
  * thread-safe.
  *
- * <p>Reads in the step's other transactions count too, except in an attempt that the step retries. A read-only
- * transaction needs no conflicts for its own reads, because they all see one state.
+ * <p>A conflict covers only the time since its own transaction began. So the step may read in no other transaction,
+ * except in an attempt that it retries. A read-only transaction needs no conflicts, because its reads see one state.
  */
 public final class ConflictRule {
   static final String NAME = "ReadsHaveConflicts";
@@ -137,8 +137,9 @@ public final class ConflictRule {
         checkOwnReads(actions, commitOf.apply(committing));
       }
       for (LoggedTransaction other : transactions) {
-        if (other != committing && !other.mayBeRetried()) {
-          checkReadsOf(other, actions, committing);
+        if (other != committing && !other.mayBeRetried() && !other.reads().isEmpty()) {
+          throw violation(actions, describe(other.reads().get(0)) + " outside the transaction that it commits",
+              "Use one transaction for the whole step");
         }
       }
     }
@@ -151,31 +152,27 @@ public final class ConflictRule {
       }
       for (KeyRange part : commit.transaction().withoutConflict(read.range())) {
         if (Arrays.stream(ReadExemption.values()).noneMatch(exemption -> exemption.holds(part, commit))) {
-          throw violation(actions, read, part, "The snapshot read is in " + read.snapshotCall()
+          String unprotected = isKey(part) ? Keys.describe(part.begin()) + ", but commits without a read conflict on it"
+              : describe(read) + ", but commits without a read conflict on all of it";
+          throw violation(actions, unprotected, "The snapshot read is in " + read.snapshotCall()
               + ". Add the conflict, or state in ReadExemption when and why the read is harmless");
         }
       }
     }
   }
 
-  private static void checkReadsOf(
-      LoggedTransaction other, List<GuardedAction<?>> actions, LoggedTransaction committing) {
-    for (Read read : other.reads()) {
-      List<KeyRange> parts = committing.withoutConflict(read.range());
-      if (!parts.isEmpty()) {
-        throw violation(actions, read, parts.get(0),
-            "The read is in another transaction. Use one for the whole step");
-      }
-    }
+  private static String describe(Read read) {
+    KeyRange range = read.range();
+    return (isKey(range) ? "" : "a range from ") + Keys.describe(range.begin());
   }
 
-  /** @param part the part of the read that has no conflict */
-  private static RuleViolation violation(List<GuardedAction<?>> actions, Read read, KeyRange part, String advice) {
+  private static boolean isKey(KeyRange range) {
+    return range.equals(KeyRange.single(range.begin()));
+  }
+
+  private static RuleViolation violation(List<GuardedAction<?>> actions, String read, String advice) {
     String step = actions.stream().map(ConflictRule::describe).collect(Collectors.joining(" with "));
-    boolean isKey = part.equals(KeyRange.single(part.begin()));
-    String keys = isKey ? Keys.describe(part.begin()) : "a range from " + Keys.describe(read.range().begin());
-    return new RuleViolation(NAME, step + " reads " + keys + ", but commits without a read conflict on "
-        + (isKey ? "that key" : "all of it") + ", so a concurrent write would go unnoticed. " + advice);
+    return new RuleViolation(NAME, step + " reads " + read + ", so a concurrent write would go unnoticed. " + advice);
   }
 
   private static String describe(GuardedAction<?> action) {

@@ -107,22 +107,22 @@ class ConflictRuleTest {
   }
 
   @Test
-  void a_read_in_another_transaction_of_the_step_needs_a_conflict_in_the_one_that_commits() {
+  void a_step_may_not_read_in_another_transaction_even_if_the_one_that_commits_reads_the_key_again() {
     Runnable read = () -> {
       try (Transaction other = store.begin()) {
         other.get(first);
       }
     };
     assertThatThrownBy(() -> passes(transaction -> read.run()))
-        .hasMessageContainingAll("reads cluster/test/nodes/n1", "in another transaction");
+        .hasMessageContainingAll("reads cluster/test/nodes/n1 outside the transaction that it commits", "unnoticed");
     assertThatThrownBy(() -> step(() -> {
       read.run();
       store.run(readOnly -> readOnly.get(second));
-    })).hasMessageContaining("in another transaction");
-    passes(transaction -> {
+    })).hasMessageContaining("outside the transaction");
+    assertThatThrownBy(() -> step(() -> {
       read.run();
-      transaction.get(first);
-    });
+      commit(transaction -> transaction.get(first));
+    })).hasMessageContaining("outside the transaction");
   }
 
   @Test
