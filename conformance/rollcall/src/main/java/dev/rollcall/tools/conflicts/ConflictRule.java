@@ -66,7 +66,7 @@ public final class ConflictRule {
   }
 
   /**
-   * Runs one call of an action on a {@linkplain #checked checked} store. Other steps may run during the call.
+   * Runs one call of an action on a {@linkplain #checked checked} store.
    *
    * @throws RuleViolation if a read lacks its conflict; thrown after the call, so that the action cannot catch it
    */
@@ -76,6 +76,14 @@ public final class ConflictRule {
     check(List.of(action), transactions,
         transaction -> new Commit(transaction, context.keys(), context.self(), List.of(), List::of));
     return result;
+  }
+
+  /** Runs the steps of other processes during a call. Their transactions, such as polls, are not part of that call. */
+  public void concurrently(Runnable steps) {
+    logging(new ArrayList<>(), () -> {
+      steps.run();
+      return null;
+    });
   }
 
   /**

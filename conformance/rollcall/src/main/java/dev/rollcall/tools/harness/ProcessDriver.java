@@ -326,7 +326,7 @@ public final class ProcessDriver {
     concurrentSteps = NOTHING;
     currentStore = cluster.shared().store();
     try {
-      cluster.whileWaiting(process, incarnation, acting);
+      conflictRule.concurrently(() -> cluster.whileWaiting(process, incarnation, acting));
     } finally {
       currentStore = failing;
       actingNanos = nanos;

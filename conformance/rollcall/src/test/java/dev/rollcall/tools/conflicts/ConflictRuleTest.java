@@ -155,6 +155,7 @@ class ConflictRuleTest {
   @Test
   void a_concurrent_step_neither_adds_to_the_reads_of_a_step_nor_ends_its_check() {
     passes(transaction -> passes(concurrent -> concurrent.get(second)));
+    passes(transaction -> rule.concurrently(() -> store.run(poll -> poll.snapshot().get(second))));
     assertThatThrownBy(() -> step(() -> {
       passes(concurrent -> concurrent.get(first));
       commit(transaction -> transaction.snapshot().get(first));
