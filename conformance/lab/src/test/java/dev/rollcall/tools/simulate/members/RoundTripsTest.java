@@ -48,11 +48,13 @@ class RoundTripsTest {
     fleet.shutDown();
   }
 
+  /** The budget is the most that a future change may raise the manual's figure to. */
   private static void assertWithinBudget(String operation, double measured, int budget) throws IOException {
     List<Long> row = Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("| " + operation + " |"))
         .flatMap(line -> Stream.of(line.split("\\|")).skip(2)).map(cell -> Long.parseLong(cell.replaceAll("\\D", "")))
         .toList();
-    assertThat(row).as("the manual's figure and budget for " + operation).hasSize(2).endsWith((long) budget).isSorted();
+    assertThat(row).as("the manual's figure for " + operation).hasSize(1);
+    assertThat(row.get(0)).as("the manual's figure for " + operation).isLessThanOrEqualTo((long) budget);
     assertThat(Math.round(measured)).as(operation).isLessThanOrEqualTo(row.get(0));
   }
 
