@@ -22,12 +22,13 @@ public record Availability(long incarnation, State state, boolean isHost) {
 
   /** Determines which actors the process accepts. */
   public enum State {
+    /** Accepts any actor. */
     OPEN,
     /** Accepts no actors, because the node is leaving. */
     LEAVING,
     /** The node accepts only actors that are not running elsewhere. Only older Rollcall versions write this state. */
     UNCERTAIN,
-    /** The node accepts no actors, because its actors fail or hang during startup. */
+    /** The node accepts no actors, because its actors fail or hang during startup, or it awaits a trial's outcome. */
     FAILING,
     /**
      * Like {@link #TRIAL_OVERDUE}, but the trial actor must not be running elsewhere. Only older Rollcall versions

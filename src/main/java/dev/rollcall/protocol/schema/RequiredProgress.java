@@ -6,6 +6,9 @@ import dev.rollcall.store.Bytes;
  * How far a process has come in placing its required actors. It lets other members that require the same actors skip
  * that work. No protocol step reads it. Immutable.
  *
+ * <p>A process writes it only for more than 500 required actors. It removes the key one lease duration after it has
+ * finished, or at once if the placement fails.
+ *
  * @param digest identifies the set of actors
  * @param remaining the number of actors still to place; 0 if each was found with a host
  */

@@ -128,7 +128,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Option(names = "--faults", paramLabel = "NAME=RATE", split = ",",
       description = "Relative rates of these faults or requests in random schedules. A fault with rate 0 is never "
-          + "chosen at random, but may still be part of another fault. docs/formats.md lists the defaults.")
+          + "chosen at random, but may still be part of another fault. ScheduledAction.java has the defaults.")
   private Map<String, Double> faults = Map.of();
 
   @Mixin

@@ -21,50 +21,102 @@ import java.util.stream.Stream;
 
 /**
  * The action of a {@link Schedule} entry: a fault, the end of a fault, or an application's request. Actions that exist
- * in the specification have the same name there. {@code docs/formats.md} describes each one.
+ * in the specification have the same name there. A schedule file spells {@link #NODE_CRASH} as {@code NodeCrash}.
+ *
+ * <p>Each constant gives its default rate in random schedules, and its {@code Argument}, whose name in lower case is
+ * the extra field of the entry. A schedule that uses {@link #CALL_API} or a later action also runs a simulated
+ * application in each process. {@link ScheduleGenerator#WITH_APPLICATIONS} adds the default rates of those actions.
  */
 public enum ScheduledAction {
+  /** Starts the process, unless it is running. */
   NODE_START(1, Argument.LEASE),
+  /** Starts a second process of the node while the old one is paused or cut off from the store. */
   NODE_START_ELSEWHERE(1),
+  /** Kills the process. */
   NODE_CRASH(3),
+  /** Pauses the process. Its clock keeps running. */
   NODE_PAUSE(5, Argument.CALL),
+  /** Suspends the machine, including its monotonic clock. */
   NODE_SUSPEND(1),
+  /** Resumes the process or machine. */
   NODE_RESUME(0),
+  /** Cuts the node off from the store. */
   CUT_STORE(3),
+  /** Delays store calls by up to the given latency. */
   SLOW_STORE(3, Argument.LATENCY),
+  /** Delays each read version by the given latency, as a saturated FoundationDB does. */
   SLOW_READ_VERSION(1, Argument.LATENCY),
+  /** Makes commits conflict. */
   CONFLICT_COMMITS(1, Argument.RATE),
+  /** Gives commits an unknown outcome, and applies them. */
   UNKNOWN_COMMITTED(1, Argument.RATE),
+  /** Gives commits an unknown outcome, and does not apply them. */
   UNKNOWN_NOT_COMMITTED(0.5, Argument.RATE),
+  /** Gives commits an unknown outcome, and applies them later. */
   UNKNOWN_COMMITTED_LATER(1, Argument.RATE),
+  /** Makes watches miss a change. */
   LOSE_WATCHES(0.3, Argument.RATE),
+  /** Makes watches fire late. */
   DELAY_WATCHES(0.3, Argument.RATE),
+  /** Makes watches fire spuriously. */
   FIRE_WATCHES(0.3, Argument.RATE),
+  /** Makes watches fail. */
   FAIL_WATCHES(0.3, Argument.RATE),
+  /**
+   * After the given time, rolls the store back to its contents at this entry. Safety checks are then suspended until
+   * the cluster has recovered.
+   */
   LOSE_COMMITS(0, Argument.TIME),
+  /** Ends all faults between the node and the store, including slow calls and conflicts. */
   HEAL_STORE(0),
+  /** Cuts the links between the nodes and the peers, in both directions. */
   CREATE_PARTITION(2, Argument.PEERS),
+  /** Cuts the links from the nodes to the peers. */
   CREATE_ONE_WAY_PARTITION(1, Argument.PEERS),
+  /** Restores the links between the nodes and the peers. */
   HEAL_PARTITION(0, Argument.PEERS),
+  /** Makes the machine's clocks run faster or slower. */
   DRIFT_CLOCK(0.5, Argument.DRIFT),
+  /** Sets the machine's wall clock forward or back. */
   STEP_CLOCK(0, Argument.OFFSET),
+  /** Calls {@code close()}. The process exits when the call returns. */
   NODE_CLOSE(0),
+  /** Asks the member to join again. */
   NODE_JOIN(0),
+  /** Asks the member to leave. */
   NODE_LEAVE(2),
+  /** Asks the member to run the actor. */
   ACTIVATE_ACTOR(5, Argument.ACTOR),
+  /** Asks the member to stop the actor. */
   DEACTIVATE_ACTOR(0, Argument.ACTOR),
+  /** Asks the member to place the actor on any node. */
   PLACE_ACTOR(0, Argument.ACTOR),
+  /** Campaigns in the election. */
   CAMPAIGN(0, Argument.ELECTION),
+  /** Resigns from the election. */
   RESIGN(0, Argument.ELECTION),
+  /** Asks the primary to resign. */
   PRIMARY_RESIGN(0),
+  /** Asks the member to take any {@code RequestedAction}. A refusal is ignored. */
   REQUEST(0, Argument.REQUEST),
+  /**
+   * Makes random calls on a few actors and elections, and cancels some of them. Random processes then make the same
+   * number of lock requests. The run's timeline lists each call.
+   */
   CALL_API(0, Argument.CALLS),
+  /** Makes callbacks take up to the given time. */
   SLOW_CALLBACKS(0, Argument.TIME),
+  /** Makes callbacks throw. */
   FAIL_CALLBACKS(0, Argument.RATE),
+  /** Makes callbacks call the member and wait for the future. */
   REENTER_CALLBACKS(0, Argument.RATE),
+  /** Blocks the start of each actor for the given time. */
   HANG_STARTS(0, Argument.TIME),
+  /** Blocks the application's drain hook for the given time. */
   HANG_DRAINS(0, Argument.TIME),
+  /** Makes actors' workers report a failure, immediately or within 30 s. */
   FAIL_WORKERS(0, Argument.RATE),
+  /** Ends the faults of callbacks and workers. */
   HEAL_CALLBACKS(0);
 
   /** The actions that work only if each process runs a simulated application. */
