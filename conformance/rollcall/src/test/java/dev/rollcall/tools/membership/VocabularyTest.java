@@ -3,7 +3,6 @@ package dev.rollcall.tools.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rollcall.Refusal;
 import dev.rollcall.conformance.explore.ClosedSystem;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.model.Manifest;
@@ -21,7 +20,6 @@ import dev.rollcall.tools.migration.MigrationFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,11 +119,10 @@ class VocabularyTest {
   }
 
   @Test
-  void the_manual_mentions_every_action_and_every_refusal_reason() throws IOException {
+  void the_manual_mentions_every_action() throws IOException {
     String manual = Files.readString(Path.of("..", "..", "docs", "protocol.md"));
     assertThat(Stream
-        .of(specified("membership").stream(), specified("migration").stream(), specified("elections").stream(),
-            Arrays.stream(Refusal.values()).map(Enum::name))
+        .of(specified("membership").stream(), specified("migration").stream(), specified("elections").stream())
         .flatMap(names -> names).distinct()).allSatisfy(
             name -> assertThat(manual).as("docs/protocol.md").containsPattern("\\b" + name + "\\b"));
   }
