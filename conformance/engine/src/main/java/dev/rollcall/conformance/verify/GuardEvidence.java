@@ -14,7 +14,6 @@ import dev.rollcall.conformance.verify.jobs.JobFindings;
 import dev.rollcall.conformance.verify.jobs.Problem;
 import dev.rollcall.conformance.verify.jobs.Problem.Kind;
 import dev.rollcall.conformance.verify.jobs.Problems;
-import dev.rollcall.conformance.verify.jobs.Problems.Activity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,18 +59,25 @@ final class GuardEvidence {
     return scope.wholeSystems().stream().filter(advice.witnessed()::contains).toList();
   }
 
-  void requireTested() throws IOException, InterruptedException {
+  /** Applies the second and the fourth rule, which need only the manifest. */
+  void requireMutants() throws IOException {
     JobFindings found = jobs.findings();
     RequiredMutants required = RequiredMutants.in(options.specDir());
-    List<String> withoutMutant = advice.unmatched().apply(scope.whole()).stream().filter(this::isInScope)
-        .filter(guard -> required.ofGuards() || isOfEditedAction(guard)).toList();
-    withoutMutant.forEach(guard -> problems.add(missingSpecMutant(guard, found)));
+    guardsWithoutMutant(required).forEach(guard -> problems.add(missingSpecMutant(guard, found)));
     requireMutantsOfProperties(required);
-    if (!problems.allows(Activity.EVIDENCE)) {
-      return;
-    }
+  }
+
+  private List<String> guardsWithoutMutant(RequiredMutants required) {
+    return advice.unmatched().apply(scope.whole()).stream().filter(this::isInScope)
+        .filter(guard -> required.ofGuards() || isOfEditedAction(guard)).toList();
+  }
+
+  /** Applies the first and the third rule. */
+  void requireTested() throws IOException, InterruptedException {
+    JobFindings found = jobs.findings();
     requireRefusals(found);
     if (plan.edits().exist() || found.witnesses().stream().anyMatch(JobFindings.Witness::hasNewTrace)) {
+      List<String> withoutMutant = guardsWithoutMutant(RequiredMutants.in(options.specDir()));
       try {
         for (String system : witnessedSystems()) {
           requireKillingTraces(system, withoutMutant, found);

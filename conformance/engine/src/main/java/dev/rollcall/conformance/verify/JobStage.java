@@ -3,7 +3,11 @@ package dev.rollcall.conformance.verify;
 /** A group of jobs that share a thread pool and a progress display. */
 enum JobStage {
   CHECK_EDITS("edited definitions"),
+  /** Borrows jobs of {@link #MODEL_CHECK}, until one shows that an edit has changed a state graph. */
+  FIND_EDIT("edited definitions"),
   FOLLOW_TRACES("committed traces"),
+  /** Borrows the jobs of the first model and its walks from their stages. */
+  FIRST_MODEL("models"),
   PROVE("proofs"),
   MODEL_CHECK("models"),
   EXPLORE("conformance"),

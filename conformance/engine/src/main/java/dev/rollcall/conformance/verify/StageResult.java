@@ -29,7 +29,8 @@ public record StageResult(String stage, String evidence, Set<String> properties)
   static StageResult of(JobStage stage, JobFindings found) {
     List<JobFindings.Explored> explored = found.explorations();
     return switch (stage) {
-      case CHECK_EDITS, FOLLOW_TRACES -> throw new IllegalArgumentException("only failures of these jobs are reported");
+      case CHECK_EDITS, FIND_EDIT, FOLLOW_TRACES, FIRST_MODEL ->
+          throw new IllegalArgumentException("these jobs are not reported as a stage");
       case PROVE -> {
         List<JobFindings.Proof> run = found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).toList();
         yield new StageResult("proofs", count(run.size(), "specification") + ", by induction",

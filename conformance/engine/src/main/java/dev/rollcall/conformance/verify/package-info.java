@@ -1,6 +1,6 @@
 /**
  * Verifies an implementation against a TLA+ specification in one run with one verdict. Start with
- * {@link dev.rollcall.conformance.verify.Verification#run}, which calls the stages in order.
+ * {@link dev.rollcall.conformance.verify.Verification#run}, and with {@code CheckOrder}, which lists its steps.
  *
  * <p>This package has the supported types, and the stages that use them. Each stage has its parts in a subpackage,
  * which depends only on the earlier subpackages:

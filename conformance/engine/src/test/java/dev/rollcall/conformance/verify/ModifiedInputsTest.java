@@ -38,15 +38,30 @@ class ModifiedInputsTest extends DoorVerification {
   }
 
   private Verification verification(Consumer<String> onStage) {
+    return verification(onStage, stage -> {});
+  }
+
+  private Verification verification(Consumer<String> onStage, Consumer<String> afterStage) {
     return new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)), (stage, jobs) -> {
       stages.add(stage);
       onStage.accept(stage);
-      return Progress.NONE;
+      return new Progress() {
+        @Override
+        public void at(String job, String what) {}
+
+        @Override
+        public void done(String job) {}
+
+        @Override
+        public void close() {
+          afterStage.accept(stage);
+        }
+      };
     }, reported::add);
   }
 
   private long attempts() {
-    return stages.stream().filter("claims"::equals).count();
+    return stages.stream().filter("specification"::equals).count();
   }
 
   private static String read(Path file) {
@@ -84,14 +99,17 @@ class ModifiedInputsTest extends DoorVerification {
   void an_edit_that_is_set_aside_while_the_jobs_run_is_not_accepted() throws Exception {
     door.replacing("Door.tla", LIMIT, WRONG_LIMIT);
     Verdict verdict = verification(stage -> {
-      if (stages.size() == 1) {
+      if (stage.equals("models") && attempts() == 1) {
         door.replacing("Door.tla", WRONG_LIMIT, LIMIT);
-      } else if (stage.equals("claims") && attempts() == 1) {
+      }
+    }, stage -> {
+      if (stage.equals("models") && attempts() == 1) {
         door.replacing("Door.tla", LIMIT, WRONG_LIMIT);
       }
     }).accept();
 
     assertThat(verdict.answer().text()).contains("UsesAreLimited is violated");
+    assertThat(attempts()).isEqualTo(2);
     assertThat(door.file("claims.json")).doesNotExist();
   }
 
@@ -100,7 +118,7 @@ class ModifiedInputsTest extends DoorVerification {
     Path module = door.with("Journal.tla", "---- MODULE Journal ----", "Wrong == TRUE", "====").file("Journal.tla");
     String edited = read(module);
     SimulationStage stage = members(() -> {
-      if (attempts() > 0) {
+      if (attempts() > 1) {
         return Optional.of("the journal is rejected");
       }
       save(module, edited.replace("Wrong", "Right"));
@@ -117,7 +135,7 @@ class ModifiedInputsTest extends DoorVerification {
       "../traces/EachWasInside.itf.json"})
   void a_save_without_a_change_repeats_the_run_and_does_not_fail_it(String name) throws Exception {
     Verdict verdict = verification(stage -> {
-      if (stage.equals("coverage") && attempts() == 0) {
+      if (stage.equals("coverage") && attempts() == 1) {
         save(door.file(name), read(door.file(name)));
       }
     }).run();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a verification lists every place at which a new variable is missing. */
 class OmittedVariablesTest extends DoorVerification {
-  private static final List<String> BEFORE_SEARCH = List.of("specification", "committed traces");
+  private static final List<String> BEFORE_SEARCH = List.of("specification", "committed traces", "variables");
 
   private void addVariable() {
     door.replacing("Door.tla", "  holder,\n", "  holder, light,\n");

@@ -96,8 +96,7 @@ class ProofsTest {
     try {
       Systems systems = new Systems(Map.of("room", new Implementation(Door.factory(), List.of())));
       JobScheduler jobs = new JobScheduler(Plan.choose(options, systems, List.of()), (stage, count) -> Progress.NONE,
-          new Problems(false, problem -> {}), stage -> {});
-      jobs.checkSpecEdits();
+          new Problems(false, problem -> {}));
       for (JobStage stage : JobStage.values()) {
         jobs.run(stage);
       }

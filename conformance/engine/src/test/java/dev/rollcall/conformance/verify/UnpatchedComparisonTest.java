@@ -27,8 +27,7 @@ class UnpatchedComparisonTest extends DoorVerification {
 
   private List<String> differences() throws IOException, InterruptedException {
     Problems problems = new Problems(false, problem -> {});
-    new JobScheduler(Plan.choose(full(), SYSTEMS, List.of()), (stage, jobs) -> Progress.NONE, problems,
-        stage -> {})
+    new JobScheduler(Plan.choose(full(), SYSTEMS, List.of()), (stage, jobs) -> Progress.NONE, problems)
         .run(JobStage.COMPARE_TLC);
     return problems.all().stream().map(Problem::text).toList();
   }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -13,13 +14,17 @@ import java.util.function.Consumer;
  *
  * <p>A fail-fast run stops once the root cause is found. Missing evidence and outdated generated files do not stop the
  * run, so that it reports all of them. After a failed proof, the run continues until TLC has searched for a
- * counterexample. If an exploration diverges from an edited spec, the spec may be at fault, so the run waits for the
- * first proof. Thread-safe.
+ * counterexample. Thread-safe.
  */
 public final class Problems {
   /** The kinds of work that an earlier problem may cause to be skipped, even though the run continues. */
   public enum Activity {
-    SEARCH_FOR_VIOLATION, PROOF, OTHER_JOB, SIMULATION,
+    /** Model checking, which continues after a failed proof. */
+    SEARCH_FOR_VIOLATION,
+    /** A check that only a fail-fast run skips. */
+    OTHER_CHECK,
+    /** A simulation. Skipped after a failure of the checks that it builds on. */
+    SIMULATION,
     /**
      * The check that every action and mutant was exercised. Skipped after a failure, which leaves the coverage
      * incomplete.
@@ -35,7 +40,6 @@ public final class Problems {
   private final Consumer<String> listener;
   private final List<Problem> all = new ArrayList<>();
   private Consumer<String> causeListener = text -> {};
-  private boolean awaitsProof;
   private boolean areModelsChecked;
   private boolean isAborted;
   private boolean isCutShort;
@@ -97,10 +101,6 @@ public final class Problems {
     isCutShort = failFast && !all.isEmpty();
   }
 
-  public synchronized void awaitProof(boolean isPending) {
-    awaitsProof = isPending;
-  }
-
   public synchronized void modelsChecked() {
     areModelsChecked = true;
   }
@@ -121,9 +121,9 @@ public final class Problems {
    * Returns whether the run has found the root cause or is cancelled, and must skip all remaining checks. Once true,
    * the result never changes.
    */
-  public synchronized boolean shouldStop() {
+  private synchronized boolean shouldStop() {
     return isCancelled || isAborted || isCutShort || (isFailingFast()
-        && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVABLE) ? areModelsChecked : !awaitsProof)));
+        && (hasAnyUpTo(Kind.VIOLATED) || !hasAnyUpTo(Kind.UNPROVABLE) || areModelsChecked));
   }
 
   /**
@@ -134,20 +134,21 @@ public final class Problems {
     return !isCancelled && shouldStop();
   }
 
-  /** Returns the verdict's note on a run that has stopped. */
-  public synchronized Verdict.NotRun whyStopped() {
+  /** Returns the verdict's note on a run that has stopped, or empty if it has not. */
+  public synchronized Optional<Verdict.NotRun> whyStopped() {
     if (isCancelled) {
-      return new Verdict.NotRun("the rest", "its inputs were modified");
+      return Optional.of(new Verdict.NotRun("the rest", "its inputs were modified"));
     }
-    return new Verdict.NotRun("the rest", isAborted ? "it needs an implementation of every action and variable"
-        : "the first problem ended the run; --no-fail-fast continues");
+    String why = isAborted ? "it needs an implementation of every action and variable"
+        : "the first problem ended the run; --no-fail-fast continues";
+    return shouldStop() ? Optional.of(new Verdict.NotRun("the rest", why)) : Optional.empty();
   }
 
+  /** Returns whether work of this kind may start. It never may once the run has stopped. */
   public synchronized boolean allows(Activity activity) {
     return !shouldStop() && switch (activity) {
       case SEARCH_FOR_VIOLATION -> true;
-      case PROOF -> !isFailingFast() || awaitsProof;
-      case OTHER_JOB -> !isFailingFast();
+      case OTHER_CHECK -> !isFailingFast();
       case SIMULATION, COVERAGE -> !hasAnyUpTo(Kind.DIVERGED);
       case EVIDENCE -> !hasAnyUpTo(Kind.MISCONFIGURED);
     };

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.verify.jobs.Problem.Kind;
+import dev.rollcall.conformance.verify.jobs.Problems.Activity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ class ProblemsTest {
 
   private boolean stopsAfter(Kind kind, String text) {
     problems.add(List.of(kind.of("", text)));
-    return problems.shouldStop();
+    return problems.whyStopped().isPresent();
   }
 
   @Test
@@ -24,11 +25,9 @@ class ProblemsTest {
   }
 
   @Test
-  void when_the_code_diverges_from_the_spec_a_fail_fast_run_waits_for_the_pending_proof_before_stopping() {
-    problems.awaitProof(true);
-    assertThat(stopsAfter(Kind.DIVERGED, "step")).isFalse();
-    problems.awaitProof(false);
-    assertThat(problems.shouldStop()).isTrue();
+  void a_divergence_stops_a_fail_fast_run_at_once() {
+    assertThat(stopsAfter(Kind.DIVERGED, "step")).isTrue();
+    assertThat(Activity.values()).noneMatch(problems::allows);
   }
 
   @Test
@@ -46,15 +45,15 @@ class ProblemsTest {
   @Test
   void a_failed_proof_stops_a_fail_fast_run_only_after_model_checking() {
     assertThat(stopsAfter(Kind.UNPROVED, "gap")).isFalse();
+    assertThat(Activity.values()).filteredOn(problems::allows).containsExactly(Activity.SEARCH_FOR_VIOLATION);
     problems.modelsChecked();
-    assertThat(problems.shouldStop()).isTrue();
+    assertThat(problems.whyStopped()).isPresent();
   }
 
   @Test
   void a_violation_stops_a_fail_fast_run_at_once_and_suppresses_the_advice_to_skip_a_proof() {
-    problems.awaitProof(true);
-    stopsAfter(Kind.DIVERGED, "step");
     stopsAfter(Kind.UNPROVABLE, "Safe is not proved");
+    stopsAfter(Kind.DIVERGED, "step");
     assertThat(stopsAfter(Kind.VIOLATED, "trace")).isTrue();
     assertThat(problems.all()).extracting(Problem::text).containsExactly("trace", "step");
   }

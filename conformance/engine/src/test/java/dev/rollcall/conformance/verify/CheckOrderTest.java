@@ -5,22 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Pins;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.verify.CheckOrder.Step;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests which checks run ahead of their stages, and that the order does not change the diagnosis. */
-class EarlyChecksTest extends DoorVerification {
+class CheckOrderTest extends DoorVerification {
   private static final String LIMIT = "  /\\ uses[c] < MaxUses";
   private static final String UNWITNESSED_GUARD = "\n  /\\ \\A d \\in Clients \\ {c} : uses[c] + uses[d] # 3";
 
@@ -42,6 +50,19 @@ class EarlyChecksTest extends DoorVerification {
     Systems systems = new Systems(Map.of("door", new Implementation(Door.factory(flaws), List.of(NO_FREE))));
     return new Verification(options("out", 1, true, false), systems, (stage, jobs) -> Progress.NONE, problem -> {})
         .reporting(passed::add);
+  }
+
+  @ParameterizedTest
+  @EnumSource(CheckOrder.class)
+  void every_order_has_each_check_once(CheckOrder order) {
+    Set<Step> optional = EnumSet.of(Step.FIRST_MODEL, Step.FORBIDDEN_STEPS);
+    if (order != CheckOrder.SPEC_EDITED) {
+      optional.addAll(
+          List.of(Step.EDITED_MUTANTS, Step.COMMITTED_TRACES, Step.OMITTED_VARIABLES, Step.RENEWED_WITNESSES));
+    }
+
+    assertThat(order.steps()).doesNotHaveDuplicates().endsWith(Step.UNCHANGED_INPUTS)
+        .containsAll(Stream.of(Step.values()).filter(step -> !optional.contains(step)).toList());
   }
 
   @Test
@@ -70,13 +91,13 @@ class EarlyChecksTest extends DoorVerification {
   }
 
   /** Verifies with a simulation that fails, after a run that has left only the results on the spec in the cache. */
-  private Verdict afterCodeEdit(List<String> witnessed, Door.Flaw... flaws) throws Exception {
+  private Verdict afterCodeEdit(Door.Flaw... flaws) throws Exception {
     failingFast().run();
     forgetResultsOnTheCode();
-    return withFailingSimulation(witnessed, flaws);
+    return withFailingSimulation(flaws);
   }
 
-  private Verdict withFailingSimulation(List<String> witnessed, Door.Flaw... flaws) throws Exception {
+  private Verdict withFailingSimulation(Door.Flaw... flaws) throws Exception {
     return failingFast(flaws).simulating(new SimulationStage() {
       @Override
       public String name() {
@@ -87,13 +108,14 @@ class EarlyChecksTest extends DoorVerification {
       public Result run(VerifyOptions options, List<Path> witnesses, IntFunction<Progress> progress) {
         return new Result(new Verdict.SimulationRow(name(), false, 1, 1, 0, ""), Optional.of("a timer is late"));
       }
-    }).advising(new Verification.Advice("", (system, action) -> action, manifest -> List.of(), witnessed)).run();
+    }).advising(new Verification.Advice("", (system, action) -> action, manifest -> List.of(), List.of("door")))
+        .run();
   }
 
   @Test
   @Tag("slow")
   void after_an_edit_of_the_code_alone_the_simulation_precedes_the_explorations() throws Exception {
-    Verdict verdict = afterCodeEdit(List.of("door"));
+    Verdict verdict = afterCodeEdit();
 
     assertOnlyProblem(verdict, "members: a timer is late");
     assertThat(verdict.explorations()).isEmpty();
@@ -106,21 +128,7 @@ class EarlyChecksTest extends DoorVerification {
         "mutants": [{"name": "Acquire.limit", "drops": "uses[c] < MaxUses", "module": "Door", "cfg": "Small.cfg",
           "set": "quick", "violates": "UsesAreLimited"},""");
 
-    assertOnlyProblem(afterCodeEdit(List.of("door"), Door.Flaw.NO_LIMIT), "suite 'guard traces of door'");
-  }
-
-  @Test
-  @Tag("slow")
-  void a_system_without_guard_traces_is_explored_before_the_simulation() throws Exception {
-    assertOnlyProblem(afterCodeEdit(List.of(), Door.Flaw.TORN), "diverges from model Small");
-  }
-
-  @Test
-  @Tag("slow")
-  void the_model_that_failed_last_is_explored_before_the_simulation() throws Exception {
-    afterCodeEdit(List.of(), Door.Flaw.TORN);
-
-    assertOnlyProblem(withFailingSimulation(List.of("door"), Door.Flaw.TORN), "diverges from model Small");
+    assertOnlyProblem(afterCodeEdit(Door.Flaw.NO_LIMIT), "suite 'guard traces of door'");
   }
 
   @Test
@@ -128,26 +136,37 @@ class EarlyChecksTest extends DoorVerification {
   void the_simulation_stays_last_while_a_check_of_the_spec_is_pending() throws Exception {
     clearCache();
 
-    assertThat(withFailingSimulation(List.of("door")).specMutants()).hasSize(1);
-  }
-
-  private void addLargerModel() throws IOException {
-    door.with("Wide.cfg", "SPECIFICATION Spec", "CONSTANTS Clients = {c1, c2, c3} MaxUses = 2")
-        .replacing("models.json", "\"models\": [", """
-            "models": [{"name": "Wide", "module": "Door", "set": "quick"},""");
-    pin("Wide");
+    assertThat(withFailingSimulation().specMutants()).hasSize(1);
   }
 
   @Test
   @Tag("slow")
-  void a_guard_that_only_the_spec_has_fails_in_the_smallest_model_before_any_trace_is_replayed() throws Exception {
-    addLargerModel();
+  void the_quick_models_are_checked_first_in_the_order_of_the_manifest() throws Exception {
+    door.replacing("Door.tla", "Next ==", "IsEmpty == holder = {}\n\nNext ==")
+        .with("Wrong.cfg", Files.readString(door.file("Small.cfg")), "INVARIANT IsEmpty")
+        .replacing("models.json", "\"models\": [", """
+            "models": [{"name": "Large", "module": "Door", "cfg": "Wrong.cfg", "set": "standard"},
+              {"name": "Second", "module": "Door", "cfg": "Wrong.cfg", "set": "quick"},
+              {"name": "Third", "module": "Door", "cfg": "Wrong.cfg", "set": "quick"},""");
+    VerifyOptions standard = new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"),
+        ModelSet.STANDARD, 1, 1, "rollcall", true, false);
+
+    assertOnlyProblem(verify(CORRECT, standard), "model Second: IsEmpty is violated");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_guard_that_only_the_spec_has_fails_in_the_first_model_that_sees_it_before_any_trace_is_replayed()
+      throws Exception {
+    door.replacing("models.json", "\"models\": [", """
+        "models": [{"name": "First", "module": "Door", "cfg": "Small.cfg", "set": "quick"},""");
+    pin("First");
     door.replacing("Door.tla", LIMIT, LIMIT + UNWITNESSED_GUARD);
 
     Verdict verdict = failingFast().run();
 
-    assertOnlyProblem(verdict, "diverges from model Small", "did what the spec forbids");
-    assertThat(verdict.models()).map(Verdict.ModelRow::name).containsExactly("Small");
+    assertOnlyProblem(verdict, "diverges from model First", "did what the spec forbids");
+    assertThat(verdict.models()).map(Verdict.ModelRow::name).containsExactly("First");
     assertThat(verdict.explorations()).map(Verdict.ExplorationRow::passed).containsExactly(false);
     assertThat(verdict.suites()).isEmpty();
   }
@@ -161,18 +180,18 @@ class EarlyChecksTest extends DoorVerification {
 
     Verdict verdict = failingFast().run();
 
-    assertOnlyProblem(verdict, "diverges from model Small:", "the implementation refuses it");
+    assertThat(verdict.problems().get(0)).contains("diverges from model Small:", "the implementation refuses it");
     assertThat(verdict.suites()).map(Verdict.SuiteRow::name).containsExactly("renewed witnesses of door");
   }
 
   @Test
-  void an_edit_that_changes_a_witness_needs_no_model() throws Exception {
+  void a_changed_effect_fails_on_a_renewed_witness_before_any_exploration() throws Exception {
     door.replacing("Door.tla", "UNCHANGED uses", "uses' = [uses EXCEPT ![c] = MaxUses]");
 
     Verdict verdict = failingFast().run();
 
     assertOnlyProblem(verdict, "suite 'renewed witnesses of door' diverge");
-    assertThat(verdict.models()).isEmpty();
+    assertThat(verdict.explorations()).isEmpty();
   }
 
   @Test

@@ -1,0 +1,197 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.verify.jobs.Problems.Activity;
+import java.util.List;
+
+/**
+ * The order of the checks of a {@link Verification}, in each of three cases. Every order has the same checks, and puts
+ * the likeliest failure first. A step that only some orders have is one of two kinds: it runs part of a later step
+ * ahead of time, or it has nothing to do unless the spec was edited.
+ */
+enum CheckOrder {
+  /** The spec is as it was accepted. Its state graphs are pinned, so the explorations need not wait for TLC. */
+  NOTHING_EDITED(
+      Step.MANIFEST,
+      Step.SPECIFICATION,
+      Step.COMMITTED_WITNESSES,
+      Step.FIRST_MODEL,
+      Step.PROOFS,
+      Step.EXPLORATIONS,
+      Step.MODELS,
+      Step.UNPATCHED_TLC,
+      Step.REPEATED_EXPLORATIONS,
+      Step.EXPORTS_AND_MUTANTS,
+      Step.WITNESSES,
+      Step.GUARD_TRACES,
+      Step.WALKS,
+      Step.OTHER_STORES,
+      Step.COVERAGE,
+      Step.REQUIRED_MUTANTS,
+      Step.TESTED_GUARDS,
+      Step.SIMULATIONS,
+      Step.SIMULATED_ACTIONS,
+      Step.CLAIMS,
+      Step.THEOREMS,
+      Step.UNCHANGED_INPUTS),
+
+  /**
+   * The spec was edited, or a model has no current pin. A wrong spec is blamed before the code: TLC checks a trace or a
+   * model before the implementation is compared with it.
+   */
+  SPEC_EDITED(
+      Step.MANIFEST,
+      Step.SPECIFICATION,
+      Step.EDITED_MUTANTS,
+      Step.FORBIDDEN_STEPS,
+      Step.COMMITTED_TRACES,
+      Step.OMITTED_VARIABLES,
+      Step.RENEWED_WITNESSES,
+      Step.COMMITTED_WITNESSES,
+      Step.PROOFS,
+      Step.MODELS,
+      Step.EXPLORATIONS,
+      Step.UNPATCHED_TLC,
+      Step.REPEATED_EXPLORATIONS,
+      Step.EXPORTS_AND_MUTANTS,
+      Step.WITNESSES,
+      Step.GUARD_TRACES,
+      Step.WALKS,
+      Step.OTHER_STORES,
+      Step.COVERAGE,
+      Step.REQUIRED_MUTANTS,
+      Step.TESTED_GUARDS,
+      Step.SIMULATIONS,
+      Step.SIMULATED_ACTIONS,
+      Step.CLAIMS,
+      Step.THEOREMS,
+      Step.UNCHANGED_INPUTS),
+
+  /**
+   * Only the code was edited, so every result on the spec is cached. The traces find a removed guard. The simulations
+   * come next, because only they run all of the code.
+   */
+  CODE_EDITED(
+      Step.MANIFEST,
+      Step.SPECIFICATION,
+      Step.COMMITTED_WITNESSES,
+      Step.FIRST_MODEL,
+      Step.WITNESSES,
+      Step.GUARD_TRACES,
+      Step.SIMULATIONS,
+      Step.PROOFS,
+      Step.EXPLORATIONS,
+      Step.MODELS,
+      Step.UNPATCHED_TLC,
+      Step.REPEATED_EXPLORATIONS,
+      Step.EXPORTS_AND_MUTANTS,
+      Step.WALKS,
+      Step.OTHER_STORES,
+      Step.COVERAGE,
+      Step.REQUIRED_MUTANTS,
+      Step.TESTED_GUARDS,
+      Step.SIMULATED_ACTIONS,
+      Step.CLAIMS,
+      Step.THEOREMS,
+      Step.UNCHANGED_INPUTS);
+
+  /** A named part of a run. Its {@link Activity} says which earlier problems make it pointless. */
+  enum Step {
+    /** The manifest has entries of every kind, and lists every committed trace. */
+    MANIFEST,
+    /** TLC can load the spec, and the implementation has each of its actions and variables. */
+    SPECIFICATION,
+    /**
+     * TLC follows the counterexamples of the mutants of each edited definition. An edit that removes a guard is then
+     * reported as a violation, and not as a mutant that no longer applies.
+     */
+    EDITED_MUTANTS,
+    /**
+     * Finds a guard that only the spec has. TLC checks the quick models that take an edited action, until one has
+     * another state graph. The implementation must refuse the steps that this model forbids. Any other divergence
+     * waits, because the spec may be at fault.
+     */
+    FORBIDDEN_STEPS,
+    /** TLC follows the other committed traces in the edited spec, and checks the properties along them. */
+    COMMITTED_TRACES,
+    /** No action of an edited module leaves a variable undetermined. */
+    OMITTED_VARIABLES,
+    /** The implementation replays the witnesses as TLC has just followed them. */
+    RENEWED_WITNESSES,
+    /** The implementation replays the committed witnesses, before TLC has confirmed that they are current. */
+    COMMITTED_WITNESSES,
+    /** Takes one model from TLC to the implementation, so that this result is reported first. */
+    FIRST_MODEL,
+    /** Z3 shows that the invariants are inductive, and so hold for systems of any size. */
+    PROOFS,
+    /** TLC checks the properties in every state of each bounded model, and hashes its state graph. */
+    MODELS(Activity.SEARCH_FOR_VIOLATION),
+    /** The implementation produces the same state graphs, also with store failures, and its mutants do not. */
+    EXPLORATIONS,
+    /** In the full set, TLC without the engine's patches gives the same results. */
+    UNPATCHED_TLC,
+    /** Repeats each exploration that passed against a pin which TLC has since shown to be wrong. */
+    REPEATED_EXPLORATIONS,
+    /** TLC writes random walks, transition-covering traces and witnesses, and refutes the spec mutants. */
+    EXPORTS_AND_MUTANTS,
+    /** The implementation replays the witnesses that TLC has regenerated. */
+    WITNESSES,
+    /** The implementation refuses the last step of each trace that ends where only one guard is false. */
+    GUARD_TRACES(Activity.EVIDENCE),
+    /** The implementation replays the random walks. */
+    WALKS,
+    /** The implementation replays traces on each additional store that is enabled. */
+    OTHER_STORES,
+    /** Every action, write and refusal was exercised, and every mutant of the implementation was killed. */
+    COVERAGE(Activity.COVERAGE),
+    /** Each guard and property that needs a spec mutant has one. */
+    REQUIRED_MUTANTS,
+    /** The witnesses and guard traces still test the guards. */
+    TESTED_GUARDS(Activity.EVIDENCE),
+    /** The whole implementation runs under injected faults, and is checked through its public API. */
+    SIMULATIONS,
+    /** The simulations took every protocol action. */
+    SIMULATED_ACTIONS,
+    /** The spec claims what it claimed when it was accepted. */
+    CLAIMS,
+    /** Models and proofs establish each theorem. */
+    THEOREMS(Activity.EVIDENCE),
+    /** No input was written during the run, so all checks have read the same text. */
+    UNCHANGED_INPUTS;
+
+    private final Activity activity;
+
+    Step() {
+      this(Activity.OTHER_CHECK);
+    }
+
+    Step(Activity activity) {
+      this.activity = activity;
+    }
+
+    Activity activity() {
+      return activity;
+    }
+  }
+
+  @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
+  private final List<Step> steps;
+
+  CheckOrder(Step... steps) {
+    this.steps = List.of(steps);
+  }
+
+  /** Chooses the order of a run from its edits, and from the results that are cached. */
+  static CheckOrder of(Plan plan, JobScheduler jobs) {
+    if (plan.edits().exist()) {
+      return SPEC_EDITED;
+    }
+    if (plan.seeksFirstFailure() && jobs.firstUnchecked().isEmpty() && jobs.hasPending(JobStage.EXPLORE)) {
+      return CODE_EDITED;
+    }
+    return plan.hasCurrentPins() ? NOTHING_EDITED : SPEC_EDITED;
+  }
+
+  List<Step> steps() {
+    return steps;
+  }
+}
