@@ -83,7 +83,9 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--quick", description = "Check only the small models. Use this for every change.")
     boolean quick;
 
-    @Option(names = "--full", description = "Also check the models that combine all faults. Takes many hours.")
+    @Option(names = "--full",
+        description = "Also check the largest models, such as three nodes with crashes, store outages and partitions "
+            + "together. Takes many hours.")
     boolean full;
 
     @Option(names = "--deep",
