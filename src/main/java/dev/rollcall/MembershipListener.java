@@ -24,6 +24,10 @@ package dev.rollcall;
  * <p>While this node is not a member, it receives no events about other nodes. To find the nodes that restarted in the
  * meantime, compare the views before and after with {@link MembershipView#restartedSince}.
  *
+ * <p>A callback that stops work can run before its event is logged or counted. Other callbacks, and futures, first wait
+ * for up to 50 ms for the log, and up to a second for counters. {@link #leaseLost} waits up to 50 ms too, so
+ * {@code System.exit} in it normally keeps the line {@code lease lost}.
+ *
  * <p>A callback is a notification and may be stale by the time it runs. Use {@link ClusterMember#isPrimary} to check
  * whether the member may act as primary now, and {@link ClusterMember#fence} to protect its writes.
  */
@@ -80,6 +84,9 @@ public interface MembershipListener {
    * Invoked when this member's lease has expired. The member holds no role until the lease is renewed. Every expiry is
    * reported, however brief. This event is never dropped, and is delivered ahead of queued {@link ActorListener}
    * callbacks.
+   *
+   * <p>If a log appender or a meter blocks the member's thread, the member can neither renew its lease nor leave. It
+   * still invokes this callback, interrupts jobs and closes workers.
    */
   default void leaseLost() {}
 

@@ -4,7 +4,6 @@ import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.ClusterObserver;
-import dev.rollcall.MemberHealth;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipConfig;
@@ -12,18 +11,15 @@ import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.Placement;
-import dev.rollcall.metrics.MembershipMeters;
 import dev.rollcall.runtime.probe.ProbeSecret;
 import dev.rollcall.runtime.probe.ProbeSettings;
 import dev.rollcall.runtime.probe.TcpProbes;
 import dev.rollcall.store.Store;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletionException;
 
-/** The examples of the guides on members, actors, observers, probes, and health and metrics. */
+/** The examples of the guides on members, actors, observers, probes and settings. */
 final class RuntimeExamples {
   private RuntimeExamples() {}
 
@@ -33,14 +29,6 @@ final class RuntimeExamples {
     member.join().join(); // The view now contains this node.
     member.leave().join(); // The node has now resigned, drained and left.
     member.close();
-  }
-
-  /** Returns the status codes for the readiness probe and the liveness probe. */
-  static List<Integer> probes(ClusterMember member) {
-    MemberHealth health = member.health();
-    int readiness = health.isReady() ? 200 : 503; // 200: Active, with a valid lease, and not leaving.
-    int liveness = health.needsRestart() ? 503 : 200; // 503: in a terminal state, or cannot stop work.
-    return List.of(readiness, liveness);
   }
 
   static void activate(ClusterMember member) {
@@ -87,13 +75,6 @@ final class RuntimeExamples {
     MemberSettings settings = MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(15));
     ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store)
         .config(config).settings(settings).start();
-    return member;
-  }
-
-  static ClusterMember measure(Store store, MeterRegistry registry) {
-    MembershipMeters meters = new MembershipMeters();
-    meters.bindTo(registry);
-    ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store).metrics(meters).start();
     return member;
   }
 }

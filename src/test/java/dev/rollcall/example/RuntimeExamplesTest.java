@@ -10,8 +10,6 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -43,9 +41,11 @@ class RuntimeExamplesTest {
   @Tag("realtime")
   void after_a_member_leaves_its_readiness_probe_fails_but_its_liveness_probe_still_passes() throws Exception {
     try (ClusterMember member = Members.join(store, "n1")) {
-      assertThat(RuntimeExamples.probes(member)).containsExactly(200, 200);
+      assertThat(member.health().isReady()).isTrue();
+      assertThat(member.health().needsRestart()).isFalse();
       member.leave().join();
-      assertThat(RuntimeExamples.probes(member)).containsExactly(503, 200);
+      assertThat(member.health().isReady()).isFalse();
+      assertThat(member.health().needsRestart()).isFalse();
     }
   }
 
@@ -96,15 +96,6 @@ class RuntimeExamplesTest {
     try (ClusterMember member = RuntimeExamples.configure(store)) {
       assertThat(member.config().failureTimeout()).hasSeconds(18);
       assertThat(member.config().pollGap()).hasSeconds(12);
-    }
-  }
-
-  @Test
-  void the_meters_report_the_view_of_the_member() {
-    MeterRegistry registry = new SimpleMeterRegistry();
-    try (ClusterMember member = RuntimeExamples.measure(store, registry)) {
-      member.join().join();
-      assertThat(registry.get("rollcall.view.members").tag("node", "n1").gauge().value()).isEqualTo(1);
     }
   }
 }

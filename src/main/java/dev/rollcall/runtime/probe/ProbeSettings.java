@@ -56,6 +56,10 @@ public record ProbeSettings(
     require(backlog >= 1, "backlog", backlog, "at least 1");
   }
 
+  /**
+   * Returns a copy that advertises this {@code host:port}, whose host should be an IP address. The JVM caches DNS
+   * lookups for 30 s by default, so peers would probe a restarted pod at its old address. A member cannot detect that.
+   */
   public ProbeSettings withAdvertised(String address) {
     return new ProbeSettings(bindHost, port, Optional.of(address), secret, unauthenticated, asks, interval, timeout,
         maxConnections, backlog);

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * <p>The client reads its TLS settings only when the network starts. If the application has opened a database before
  * the first store, the store logs a warning that {@code tls} is ignored, and rejects {@code externalClients}.
  *
- * @param apiVersion the version of the client's API; at least 610, and at most the version of the installed client
+ * @param apiVersion the version of the client's API; at least 610, and at most that of the oldest client library in use
  * @param tls certificates, for a cluster whose coordinators are listed with {@code :tls}
  * @param traceDirectory where the client writes its own trace files; empty for no trace files
  * @param externalClients a directory of additional client libraries for the multi-version client, which lets a process

@@ -14,23 +14,10 @@ record Page(Path file, List<String> lines) {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
   record Row(List<String> cells) {
-    String text(int column) {
-      return cells.get(column);
-    }
-
     /** Returns the contents of the code spans in a cell. */
     List<String> codes(int column) {
       return CODE.matcher(cells.get(column)).results().map(MatchResult::group)
           .map(c -> c.substring(1, c.length() - 1)).toList();
-    }
-
-    /** Returns the code span in a cell; throws unless there is exactly one. */
-    String code(int column) {
-      List<String> codes = codes(column);
-      if (codes.size() != 1) {
-        throw new IllegalStateException("expected one `name` in '" + text(column) + "' of the row " + cells);
-      }
-      return codes.get(0);
     }
   }
 
