@@ -9,6 +9,10 @@ import dev.rollcall.store.ReadView;
  * <p>{@link #check} reads the current term or epoch in the transaction that writes. If a successor has already taken
  * over, the check throws. If a successor takes over before the commit, the commit fails with a conflict. See
  * {@code docs/fencing.md}.
+ *
+ * <p>If a running machine is cloned, the fences of both copies pass. The copy whose heartbeat comes second stops
+ * providing fences, normally within one heartbeat interval. If the commit of that heartbeat has an unknown outcome, it
+ * can mistake the other copy's heartbeat for its own, and continue for another interval.
  */
 public interface Fence {
 

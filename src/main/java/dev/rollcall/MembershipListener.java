@@ -4,7 +4,7 @@ package dev.rollcall;
  * Receives callbacks about a member and its cluster, as seen by that member.
  *
  * <p>Callbacks are invoked one at a time, in event order. They do not delay heartbeats or other protocol steps, and the
- * member holds no lock while it invokes them. An exception is logged and does not affect later callbacks. A slow
+ * member holds no lock while it invokes them. An exception is logged, and delays or affects nothing else. A slow
  * listener receives events late, so the member's state may be newer than the event.
  *
  * <p>A callback may block and may call the member. However, waiting in a callback for the future of {@code join()},
@@ -83,7 +83,7 @@ public interface MembershipListener {
   /**
    * Invoked when this member's lease has expired. The member holds no role until the lease is renewed. Every expiry is
    * reported, however brief. This event is never dropped, and is delivered ahead of queued {@link ActorListener}
-   * callbacks.
+   * callbacks. If only the wall clock shows the expiry, as after a suspension, the report can be up to a lease late.
    *
    * <p>If a log appender or a meter blocks the member's thread, the member can neither renew its lease nor leave. It
    * still invokes this callback, interrupts jobs and closes workers.
