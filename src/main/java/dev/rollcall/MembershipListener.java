@@ -61,7 +61,8 @@ public interface MembershipListener {
 
   /**
    * Invoked when there is a newer view. It is the next view in sequence, unless changes are missing from the store. For
-   * this node's first view, {@code before} is {@link MembershipView#NONE}.
+   * this node's first view, {@code before} is {@link MembershipView#NONE}, and {@link #joined} is not invoked for the
+   * members that joined earlier.
    */
   default void viewChanged(MembershipView before, MembershipView after) {}
 

@@ -34,9 +34,9 @@ class SnippetsTest {
   private static final Pattern BLOCK = Pattern.compile("^```java\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern IMPORT = Pattern.compile("^import .*\\b(\\w+);\n", Pattern.MULTILINE);
   private static final List<String> GUIDES_UNDER_FAULTS = List.of("members", "elections-and-locks", "actors");
-  /** {@code StoppingTest} and {@code RuntimeExamplesTest} cover these sections instead. */
-  private static final Pattern SECTIONS_WITHOUT_FAULTS =
-      Pattern.compile("^## (Graceful shutdown|Observers)$.*?(?=^## |\\z)", Pattern.DOTALL | Pattern.MULTILINE);
+  /** {@code StoppingTest} covers this section instead. */
+  private static final Pattern SECTION_WITHOUT_FAULTS =
+      Pattern.compile("^## Graceful shutdown$.*?(?=^## |\\z)", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern METHOD =
       Pattern.compile("^  static [^=;(]* (\\w+)\\([^{]*\\{\n(.*?)^  }\n", Pattern.DOTALL | Pattern.MULTILINE);
 
@@ -69,7 +69,7 @@ class SnippetsTest {
     });
     for (String guide : GUIDES_UNDER_FAULTS) {
       String page = Files.readString(ROOT.resolve("docs/" + guide + ".md"));
-      String sections = SECTIONS_WITHOUT_FAULTS.matcher(page).replaceAll("");
+      String sections = SECTION_WITHOUT_FAULTS.matcher(page).replaceAll("");
       assertThat(BLOCK.matcher(sections).results()).isNotEmpty().allSatisfy(block -> {
         String code = withoutImports(block);
         assertThat(entryPoints(examples, code))
