@@ -25,6 +25,9 @@ import java.util.concurrent.CompletableFuture;
  * failure or a graceful leave. A process can pause immediately after any check, so protect writes that only the leader
  * may perform with {@link #fence}.
  *
+ * <p>Candidates are elected in the order in which their requests reach the store. But if a member crashes while it
+ * holds several elections or locks, its elections are spread over the candidates, regardless of who has waited longest.
+ *
  * <p>Futures complete exceptionally with {@link CancellationException} if the member is closed first. See
  * {@code docs/elections-and-locks.md} for examples.
  */
@@ -89,8 +92,9 @@ public interface Election {
    * <p>Store calls ignore interrupts. A job that blocks only in them must loop on {@link #isLeader}, or it delays a
    * leave or a resignation for all of {@code drainTimeout}.
    *
-   * <p>A job that returns during a term is not run again until this member is re-elected. If the job throws, the member
-   * gives up leadership and re-enters the election after one lease duration.
+   * <p>A job that returns during a term is not run again until this member is re-elected. To hand over instead, call
+   * {@link #resign} in the job, without waiting for its future. If the job throws, the member gives up leadership and
+   * re-enters the election after one lease duration.
    */
   void whileLeading(Job job);
 
