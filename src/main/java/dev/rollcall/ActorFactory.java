@@ -26,6 +26,9 @@ public interface ActorFactory {
   /**
    * Starts the work for an actor and returns without waiting for that work to finish.
    *
+   * <p>An external system sees only the fence's token, which stays the same when a worker is reopened on the same host.
+   * To distinguish the workers there, increment your own counter in a fenced transaction here, and send that number.
+   *
    * @param fence the fence for the worker's writes; its token is the actor's epoch. Fencing is needed because a paused
    *     process closes its workers late. No write under it commits once the next worker has opened, even in this epoch
    * @param actor the actor to start
