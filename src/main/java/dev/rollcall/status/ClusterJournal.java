@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 
 /**
  * Reads the journal of a cluster: the protocol steps of its members, oldest first. Members record their steps if they
- * are built with {@link dev.rollcall.ClusterMember.Builder#journal}. Reading causes no conflicts. Stateless.
+ * are built with {@link dev.rollcall.ClusterMember.Builder#journal}. Reading causes no conflicts. Events that expire
+ * during a long read may be missing from it. Stateless.
  */
 public final class ClusterJournal {
   private ClusterJournal() {}
