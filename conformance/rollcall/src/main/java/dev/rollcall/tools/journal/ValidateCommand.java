@@ -49,8 +49,15 @@ import picocli.CommandLine.Spec;
             + "--cluster to follow a live cluster from now on. If an event is impossible, the command shows which "
             + "condition of the specification was not met.",
         "",
-        "All nodes must have the journal enabled. If the files contain a snapshot, validation starts there, unless "
-            + "they also contain the cluster's very first join. docs/running-checks.md explains what a result means.",
+        "All nodes must have the journal enabled. docs/running-checks.md explains what a result means.",
+        "",
+        "If old events have expired, write the output of 'journal --snapshot' to a new file. Later, append that of "
+            + "'journal --after' with the snapshot's versionstamp. Validation starts at the snapshot, unless the "
+            + "files also contain the cluster's very first join.",
+        "",
+        "The setting votes is read from the node records. For files, the command uses the lowest recorded value. For a "
+            + "live cluster, it uses that of the live nodes, or else of the first node to join. If you pass a value "
+            + "that is too low, it cannot detect a step that had too few votes.",
         "",
         "The specification has a single value for votes. If the journal records several, because the cluster was "
             + "restarted with another, the command names them, and a rejection ends with exit code 2.",
@@ -59,9 +66,14 @@ import picocli.CommandLine.Spec;
             + "with one event per line: {\"action\": \"Write\", \"params\": {\"c\": \"a\"}, \"state\": {\"written\": 2}}. "
             + "See docs/own-system.md.",
         "",
+        "In such a log, a key such as \"5\" is an integer if the function has only integer keys. To add the first keys "
+            + "to an empty function, use #map. If an input has too many possible values to search, such as the current "
+            + "time, supply its value in a preceding event with the action Given. These values are not checked.",
+        "",
         "Search limits: the command inserts up to five unlogged steps before an event. If the event is still "
             + "impossible, it tries inserting steps among the last 30 events. It goes back up to 300 events for steps "
-            + "that the same action has needed before. A valid log that needs a wider search is rejected."},
+            + "that the same action has needed before. A valid log that needs a wider search is rejected: log "
+            + "more, or define one action for a long sequence of steps."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",

@@ -63,6 +63,10 @@ import picocli.CommandLine.Spec;
         "",
         "With names, it runs only the checks of those systems or models, and the verdict says what it left out.",
         "",
+        "The results for Rollcall itself are cached, except for replays on FoundationDB. Editing a TLA+ comment does "
+            + "not invalidate a result, unless the comment describes a witness. An exploration is also reused after an "
+            + "edit that leaves its model's state graph and constants unchanged.",
+        "",
         "With the name membership and --exec, it checks a port of the protocol to another language instead of the Java "
             + "code, without proofs or mutants. The port's results are never cached. See docs/traces-and-ports.md.",
         "",
@@ -119,7 +123,8 @@ final class VerifyCommand implements Callable<Integer> {
   private boolean fresh;
 
   @Option(names = "--details",
-      description = "Print every problem, a table for each kind of check, and more progress.")
+      description = "Print every problem, a table for each kind of check, and more progress. If standard error is a "
+          + "file, progress appears there every ten seconds instead of every two minutes.")
   private boolean details;
 
   @Option(names = "--fail-fast", negatable = true,
