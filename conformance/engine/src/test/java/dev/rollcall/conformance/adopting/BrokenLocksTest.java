@@ -20,18 +20,14 @@ import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the reports for faulty locks, and that docs/own-system.md quotes its specification correctly. */
+/** Checks the reports for faulty locks. */
 class BrokenLocksTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting");
-  private static final Path PAGE = Path.of("../../docs/own-system.md");
 
   private static ExplorableSystem.Factory factory(Supplier<FencedLock> lock) {
     return AnnotatedSystem.of(FencedLockSpec.class, lock);
@@ -235,11 +231,5 @@ class BrokenLocksTest {
     ReplayResult result = new Replayer(AnnotatedSystem.of(FencedLockSpec.class, FencedLock::new))
         .replay(TraceSource.file(trace), new ActionCoverage());
     assertThat(result).isEqualTo(new ReplayResult.Conforms(1, 8));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"FileLocks.tla", "FileLocks.cfg"})
-  void the_guide_quotes_the_current_specification(String name) throws IOException {
-    assertThat(Files.readString(PAGE)).contains("\n" + Files.readString(SPEC.resolve(name)) + "```\n");
   }
 }

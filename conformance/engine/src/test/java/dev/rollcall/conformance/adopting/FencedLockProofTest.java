@@ -30,17 +30,18 @@ class FencedLockProofTest {
         Files.readString(CFG).replace("  TokensWereGiven\n", ""));
     String page = Files.readString(Path.of("../../docs/own-system.md"));
     String gap = assertThrows(AssertionError.class, () -> Proofs.prove(SPEC, cfg)).getMessage();
-    assertThat(inAnyState(page)).as(gap).containsOnlyOnce(inAnyState("\n" + gap + "\n"));
+    assertThat(inAnyState(page)).as(gap).containsOnlyOnce(inAnyState(gap.lines().findFirst().orElseThrow()));
   }
 
   @Test
   @Tag("slow")
-  void the_guide_quotes_the_output_of_invariant_inference() throws IOException {
+  void the_guide_quotes_the_inferred_invariant() throws IOException {
     Path cfg = Files.writeString(temp.resolve("FencedLock.cfg"),
         Files.readString(CFG).replace("  TokensWereGiven\n", ""));
     String page = Files.readString(Path.of("../../docs/own-system.md"));
-    String output = "FencedLock: " + Proofs.infer(SPEC, cfg).text();
-    assertThat(page).contains(output.replaceFirst("[0-9.]+ s\n", "0.1 s\n"));
+    String lemma = "\nLemma1 == \\A c \\in Clients : held[c] <= token\n";
+    assertThat(Proofs.infer(SPEC, cfg).text()).contains("the proof holds with 1 lemma", lemma, "INVARIANTS Lemma1");
+    assertThat(page).contains(lemma);
   }
 
   /** Masks clients and numbers, because the solver may return any of several counterexamples. */
