@@ -30,8 +30,8 @@ public interface ActorListener {
 
   /**
    * Invoked when this member no longer runs the actor. All work for the actor must end before this method returns. A
-   * leaving member waits up to {@code drainTimeout} for the callback before it releases the actor. {@link Actors#fence}
-   * is already empty.
+   * leaving member waits up to {@code drainTimeout} for the callback before it releases the actor. During the callback,
+   * {@link Actors#fence} already returns an empty result for the actor.
    *
    * <p>If {@code drainTimeout} elapses, the lease expires or the node is marked as failed, {@link #activated} may be
    * invoked on another member while this callback is still running. Protect work that must not run twice with the

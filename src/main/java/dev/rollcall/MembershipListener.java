@@ -4,7 +4,7 @@ package dev.rollcall;
  * Receives callbacks about a member and its cluster, as seen by that member.
  *
  * <p>Callbacks are invoked one at a time, in event order. They do not delay heartbeats or other protocol steps, and the
- * member holds no lock while it invokes them. An exception is logged, and delays or affects nothing else. A slow
+ * member holds no lock while it invokes them. An exception is logged, and has no other effect. A slow
  * listener receives events late, so the member's state may be newer than the event.
  *
  * <p>A callback may block and may call the member. However, waiting in a callback for the future of {@code join()},
