@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -85,16 +86,22 @@ public record DivergenceCause(List<FalseConjunct> guards, Optional<String> actio
 
   private static List<FalseConjunct> brokenGuards(TlcRun model, TraceState last, String tried) {
     try {
-      return Tlc.evaluate(model, spec -> falseConjuncts(spec, last, tried));
+      return Tlc.evaluate(model, spec -> falseGuards(spec, last, tried::equals)).orElse(List.of());
     } catch (SpecErrorException | IllegalArgumentException e) {
       return List.of();
     }
   }
 
-  private static List<FalseConjunct> falseConjuncts(Evaluator spec, TraceState last, String tried) {
-    StateHandle state = spec.with(spec.initialStates().get(0), last.vars());
-    return spec.actions(state).stream().filter(label -> state.choices(label, Optional.empty()).stream()
-        .anyMatch(all -> label.step().equals(tried) || TraceState.step(label.action(), all).equals(tried)))
-        .findFirst().map(label -> spec.falseConjuncts(state, label)).orElse(List.of());
+  /**
+   * Returns the false guards of a step in a state of a trace; empty if the spec has no such step in that state.
+   *
+   * @param isStep recognizes the step's text, which may include the values that the action chooses
+   */
+  static Optional<List<FalseConjunct>> falseGuards(Evaluator spec, TraceState at, Predicate<String> isStep) {
+    StateHandle state = spec.with(spec.initialStates().get(0), at.vars());
+    return spec.actions(state).stream()
+        .filter(label -> isStep.test(label.step()) || state.choices(label, Optional.empty()).stream()
+            .anyMatch(all -> isStep.test(TraceState.step(label.action(), all))))
+        .findFirst().map(label -> spec.falseConjuncts(state, label));
   }
 }

@@ -63,8 +63,7 @@ public final class Witnesses {
 
   /** Has TLC take the steps of a stored trace, and no others. */
   public Result along(Manifest.Witness witness, Trace earlier) {
-    List<String> steps = earlier.states().stream().skip(1).map(TraceState::step).toList();
-    return result(witness, Tlc.check(query(witness).along(steps)));
+    return result(witness, Tlc.check(query(witness).along(TraceState.steps(earlier.states()))));
   }
 
   private static Result result(Manifest.Witness witness, CheckResult result) {

@@ -82,7 +82,7 @@ public final class StoredCounterexamples {
 
   /** Converts a counterexample to its stored form, a list of step names. */
   public static List<String> steps(Counterexample found) {
-    return Stream.concat(found.steps().stream().skip(1).map(TraceState::step),
+    return Stream.concat(TraceState.steps(found.steps()).stream(),
         found.loopLabel().map(ActionLabel::step).stream()).toList();
   }
 

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.trace;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,6 +71,11 @@ public record TraceState(
         : params.entrySet().stream()
             .map(param -> param.getKey() + " = " + param.getValue())
             .collect(Collectors.joining(", ", action + "(", ")"));
+  }
+
+  /** Returns the steps of a behaviour: the {@link #step()} of each state except the first. */
+  public static List<String> steps(List<TraceState> behaviour) {
+    return behaviour.stream().skip(1).map(TraceState::step).toList();
   }
 
   /** Returns a copy with another index, for renumbering a trace after steps were removed. */

@@ -1,7 +1,7 @@
 package dev.rollcall.conformance.verify;
 
+import dev.rollcall.conformance.model.DeclaredRefusal;
 import dev.rollcall.conformance.model.Manifest;
-import dev.rollcall.conformance.model.Refusal;
 import dev.rollcall.conformance.model.RequiredMutants;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
@@ -25,7 +25,7 @@ import java.util.Optional;
  * Fails a {@link Verification} if a guard or a property is untested. There are four rules:
  *
  * <ol>
- *   <li>Each witness still shows the {@link Refusal refusals} that it declares.
+ *   <li>Each witness still shows the {@link DeclaredRefusal refusals} that it declares.
  *   <li>Each guard of an edited action has a spec mutant. {@link RequiredMutants} can extend this to all actions.
  *   <li>After an edit, a trace kills each implementation mutant that lacks a guard. This also applies to unedited
  *       actions, because an edit can change the only trace that killed a mutant.
@@ -104,7 +104,7 @@ final class GuardEvidence {
   }
 
   private void requireRefusals(JobFindings found) throws IOException {
-    Map<String, List<Refusal>> declared = Refusal.byWitness(options.specDir());
+    Map<String, List<DeclaredRefusal>> declared = DeclaredRefusal.byWitness(options.specDir());
     for (Manifest.Witness witness : scope.selected().witnesses()) {
       Optional<Path> trace = replays.currentTrace(witness, found.witnesses());
       if (declared.containsKey(witness.name()) && trace.isPresent()) {
@@ -113,7 +113,7 @@ final class GuardEvidence {
     }
   }
 
-  private List<Problem> missingRefusals(Manifest.Witness witness, List<Refusal> refusals, Path file)
+  private List<Problem> missingRefusals(Manifest.Witness witness, List<DeclaredRefusal> refusals, Path file)
       throws IOException {
     String key = new CacheKeys(options.specDir()).of(witness, refusals.toString(), file);
     if (plan.cache().find(key, Shown.class).isPresent()) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests runs that follow a given sequence of steps instead of searching all behaviours. */
 class RouteTest {
   private static List<String> steps(Counterexample found) {
-    return Stream.concat(found.steps().stream().skip(1).map(TraceState::step),
+    return Stream.concat(TraceState.steps(found.steps()).stream(),
         found.loopLabel().map(ActionLabel::step).stream()).toList();
   }
 

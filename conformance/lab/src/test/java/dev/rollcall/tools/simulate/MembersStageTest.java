@@ -7,7 +7,6 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.PrimaryInfo;
-import dev.rollcall.Refusal;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.trace.ItfReader;
@@ -18,8 +17,6 @@ import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.VerifyOptions;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.Attempt;
-import dev.rollcall.protocol.Guard;
-import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.Protocol;
@@ -228,12 +225,8 @@ class MembersStageTest {
   @Test
   @Tag("slow")
   void a_schedule_that_violates_a_rule_is_shown_instead_of_a_failed_script() throws IOException {
-    ProtocolAction heartbeat = Protocol.standard().action("SendHeartbeat");
-    List<Guard<? super Attempt>> guards = new ArrayList<>(heartbeat.guards());
-    guards.add(new Guard<>("notLeaving", Refusal.NO_QUORUM,
-        attempt -> attempt.registry().state(attempt.self()) != NodeState.LEAVING));
     MemberBuild silentWhileLeaving =
-        new MemberActions(Protocol.standard().with(GuardedAction.withGuards(heartbeat, guards)), ActorActions.STANDARD);
+        Builds.takingOnlyIf("SendHeartbeat", attempt -> attempt.registry().state(attempt.self()) != NodeState.LEAVING);
     String drain = "a lasting drain of the only member";
     int seedsThatIncludeScenarios = 48;
 

@@ -12,6 +12,7 @@ import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.verify.RunPage;
 import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.protocol.Protocol;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Rollcall;
@@ -169,7 +170,7 @@ final class ReportCommand implements Callable<Integer> {
     page.addRun(workspace.tracesDir(), workspace.outDir());
     if (!OwnSpec.isModule(workspace.spec())) {
       page.addGuarantees(GUARANTEES);
-      page.addCode(Production.actions().map(ReportCommand::code).toList());
+      page.addCode(Production.actions(Protocol.standard()).map(ReportCommand::code).toList());
     }
     Path written = page.write(page(workspace));
     if (namesGuard && !page.brokenGuard().isEmpty()) {

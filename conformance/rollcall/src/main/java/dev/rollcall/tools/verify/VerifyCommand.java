@@ -15,6 +15,7 @@ import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.conformance.verify.Verification;
 import dev.rollcall.conformance.verify.VerifyOptions;
+import dev.rollcall.protocol.Protocol;
 import dev.rollcall.tools.accept.ProjectFiles;
 import dev.rollcall.tools.accept.RemainingWork;
 import dev.rollcall.tools.cli.BadInputException;
@@ -307,8 +308,8 @@ final class VerifyCommand implements Callable<Integer> {
       return verification.accept();
     }
     Verdict verdict = verification.accept(() -> files.write(scope.names()));
-    List<String> remaining =
-        verdict.verified() ? RemainingWork.in(workspace.specDir(), Production.actions().toList()) : List.of();
+    List<String> remaining = verdict.verified()
+        ? RemainingWork.in(workspace.specDir(), Production.actions(Protocol.standard()).toList()) : List.of();
     if (remaining.isEmpty()) {
       return verdict;
     }

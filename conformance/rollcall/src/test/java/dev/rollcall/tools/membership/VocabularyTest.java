@@ -17,6 +17,7 @@ import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.tools.CommittedTraces;
 import dev.rollcall.tools.migration.MigrationFactory;
+import dev.rollcall.tools.verify.Production;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,8 +44,7 @@ class VocabularyTest {
   }
 
   private static List<GuardedAction<?>> inProduction() {
-    return Stream.of(Protocol.standard().actions(), ActorActions.STANDARD.all(), ActorActions.OF_ELECTIONS.all())
-        .<GuardedAction<?>>flatMap(List::stream).toList();
+    return Production.actions(Protocol.standard()).toList();
   }
 
   private static ClosedSystem start(String system) throws IOException {

@@ -213,7 +213,7 @@ public final class UnobservedExplorer {
       }
       return Optional.empty();
     } catch (UnreplayableTraceException e) {
-      List<String> path = node.steered.behaviour().stream().skip(1).map(TraceState::step).toList();
+      List<String> path = TraceState.steps(node.steered.behaviour());
       e.locate("trying " + step + (path.isEmpty() ? " at the start" : " after " + String.join(", ", path)),
           path.size());
       throw e;

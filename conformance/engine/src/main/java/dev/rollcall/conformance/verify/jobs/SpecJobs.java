@@ -158,7 +158,7 @@ public final class SpecJobs {
   /** Names the guard that stops the committed trace of an unreachable witness, if there is one, and the remedy. */
   private String whyUnreachable(Manifest.Witness witness) {
     return files.witnesses().read(witness)
-        .map(trace -> trace.states().stream().skip(1).map(TraceState::step).toList())
+        .map(trace -> TraceState.steps(trace.states()))
         .flatMap(
             steps -> Tlc.evaluate(witness.runIn(files.specDir()), spec -> FollowedSteps.untilForbidden(spec, steps)))
         .flatMap(followed -> followed.guards().stream().findFirst()

@@ -87,8 +87,8 @@ public final class TraceRegression {
     if (!(entry instanceof Manifest.Witness witness)) {
       return counterexamples.of(entry.name()).map(steps -> new Committed(entry, steps, Optional.empty()));
     }
-    return files.witnesses().read(witness).map(trace -> new Committed(
-        entry, trace.states().stream().skip(1).map(TraceState::step).toList(), Optional.of(trace)));
+    return files.witnesses().read(witness)
+        .map(trace -> new Committed(entry, TraceState.steps(trace.states()), Optional.of(trace)));
   }
 
   /**

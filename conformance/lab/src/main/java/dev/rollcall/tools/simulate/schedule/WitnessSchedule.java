@@ -11,7 +11,6 @@ import dev.rollcall.NodeId;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
-import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Registry;
@@ -22,6 +21,7 @@ import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
+import dev.rollcall.tools.verify.Production;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Turns a witness trace into a schedule. Members choose their own steps, so a trace cannot dictate them. A trial run
@@ -161,13 +160,9 @@ public final class WitnessSchedule {
         letRun(process, node(process));
         yield true;
       }
-      default -> isOfMembers(action) ? awaitStep(index, process, params) : cannotTake();
+      default -> Production.actions(protocol).map(GuardedAction::name).anyMatch(action::equals)
+          ? awaitStep(index, process, params) : cannotTake();
     };
-  }
-
-  private boolean isOfMembers(String action) {
-    return Stream.of(protocol.actions(), ActorActions.STANDARD.all(), ActorActions.OF_ELECTIONS.all())
-        .<GuardedAction<?>>flatMap(List::stream).anyMatch(known -> known.name().equals(action));
   }
 
   private boolean cannotTake() {

@@ -7,7 +7,14 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.PeerProbes;
+import dev.rollcall.Refusal;
+import dev.rollcall.migration.ActorActions;
+import dev.rollcall.protocol.Attempt;
+import dev.rollcall.protocol.Guard;
+import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberEnvironment;
 import java.lang.reflect.InvocationTargetException;
@@ -17,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Variants of a build, for tests of the simulator's checks. */
@@ -43,6 +51,15 @@ public final class Builds {
 
   public static MemberBuild withListener(UnaryOperator<MembershipListener> change) {
     return withEnvironment(all -> Environments.withCode(all, code -> code.withListener(change.apply(code.listener()))));
+  }
+
+  /** Returns members that take the action only under a further condition, of which the specification knows nothing. */
+  public static MemberBuild takingOnlyIf(String name, Predicate<Attempt> condition) {
+    ProtocolAction action = Protocol.standard().action(name);
+    List<Guard<? super Attempt>> guards = new ArrayList<>(action.guards());
+    guards.add(new Guard<>("further", Refusal.NO_QUORUM, condition));
+    ProtocolAction stricter = GuardedAction.withGuards(action, guards);
+    return new MemberActions(Protocol.standard().with(stricter), ActorActions.STANDARD);
   }
 
   /** Returns a copy of a record in which one component is replaced. */

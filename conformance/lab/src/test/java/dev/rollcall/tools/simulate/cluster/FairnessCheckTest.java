@@ -6,12 +6,10 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
-import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.Attempt;
 import dev.rollcall.protocol.DetectFailure;
 import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.GuardedAction;
-import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SteppedCluster;
 import dev.rollcall.protocol.TestProcess;
@@ -31,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,15 +55,6 @@ class FairnessCheckTest {
     }
   }
 
-  /** Returns members that take the action only under a further condition, of which the specification knows nothing. */
-  private static MemberBuild takingOnlyIf(String name, Predicate<Attempt> condition) {
-    ProtocolAction action = Protocol.standard().action(name);
-    List<Guard<? super Attempt>> guards = new ArrayList<>(action.guards());
-    guards.add(new Guard<>("further", Refusal.NO_QUORUM, condition));
-    ProtocolAction stricter = GuardedAction.withGuards(action, guards);
-    return new MemberActions(Protocol.standard().with(stricter), ActorActions.STANDARD);
-  }
-
   private static MemberBuild assuming(FairStep... steps) {
     return Builds.replacing(MemberBuild.class, MemberActions.STANDARD, "fairSteps", none -> List.of(steps));
   }
@@ -89,7 +77,7 @@ class FairnessCheckTest {
 
   private static void assertOmissionIsFound(String action, Schedule schedule) {
     assertThat(violations(schedule, MemberActions.STANDARD)).isEmpty();
-    assertThat(violations(schedule, takingOnlyIf(action, attempt -> false)))
+    assertThat(violations(schedule, Builds.takingOnlyIf(action, attempt -> false)))
         .filteredOn(violation -> violation.guarantee() == Guarantee.FAIR_STEPS_ARE_TAKEN).singleElement()
         .satisfies(violation -> {
           assertThat(violation.why()).startsWith(action + "(n");
@@ -130,7 +118,7 @@ class FairnessCheckTest {
   @MethodSource("lastingOmissions")
   void the_quick_set_reports_the_omission_of_each_fair_action_in_each_state(Omission omission) {
     MemberBuild omitting =
-        takingOnlyIf(omission.action(), attempt -> attempt.registry().state(attempt.self()) != omission.state());
+        Builds.takingOnlyIf(omission.action(), attempt -> attempt.registry().state(attempt.self()) != omission.state());
 
     Optional<Schedule> reporting = LastingFaults.all().values().stream()
         .filter(schedule -> violations(schedule, omitting).stream().anyMatch(omission::isNamedBy)).findFirst();
@@ -160,7 +148,7 @@ class FairnessCheckTest {
 
   @Test
   void a_step_that_waits_for_the_split_to_heal_violates_only_this_rule() {
-    MemberBuild needsAllPeers = takingOnlyIf("ElectPrimary",
+    MemberBuild needsAllPeers = Builds.takingOnlyIf("ElectPrimary",
         attempt -> attempt.process().view().members().stream().allMatch(attempt.context().reachability()::reaches));
 
     assertThat(violations(split("2:1 split with 1 vote and a resignation"), needsAllPeers)).singleElement().asString()

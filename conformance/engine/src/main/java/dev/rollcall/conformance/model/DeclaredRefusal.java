@@ -3,10 +3,8 @@ package dev.rollcall.conformance.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
-import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.Trace;
-import dev.rollcall.conformance.trace.TraceState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,17 +24,17 @@ import java.util.stream.Collectors;
  * @param step the step as a trace names it, such as {@code Acquire(c = c1)}
  * @param guard the guard's source text
  */
-public record Refusal(String step, String guard) {
+public record DeclaredRefusal(String step, String guard) {
   static final String FIELD = "refuses";
 
   /** Returns the refusals of each witness that declares any. The manifest must be valid. */
-  public static Map<String, List<Refusal>> byWitness(Path specDir) throws IOException {
-    Map<String, List<Refusal>> refusals = new HashMap<>();
+  public static Map<String, List<DeclaredRefusal>> byWitness(Path specDir) throws IOException {
+    Map<String, List<DeclaredRefusal>> refusals = new HashMap<>();
     String manifest = TextFile.read(specDir.resolve(Manifest.FILE));
     for (ManifestReader.Entry entry : ManifestReader.entries(manifest, new ArrayList<>())) {
       entry.fields().path(FIELD).properties().forEach(declared -> refusals
           .computeIfAbsent(entry.name(), any -> new ArrayList<>())
-          .add(new Refusal(declared.getKey(), declared.getValue().asText())));
+          .add(new DeclaredRefusal(declared.getKey(), declared.getValue().asText())));
     }
     return refusals;
   }
@@ -52,23 +50,21 @@ public record Refusal(String step, String guard) {
   public Optional<String> whyNotShown(Evaluator spec, Manifest.Witness witness, Trace trace) {
     int last = witness.kind() == Manifest.Kind.step ? trace.steps() - 1 : trace.steps();
     for (int index = last; index >= 0; index--) {
-      List<FalseConjunct> guards = falseGuards(spec, trace.states().get(index)).orElse(List.of());
+      List<FalseConjunct> guards =
+          DivergenceCause.falseGuards(spec, trace.states().get(index), this::isStep).orElse(List.of());
       List<FalseConjunct> others = guards.stream().filter(each -> !isSameText(each.formula(), guard)).toList();
       if (others.size() < guards.size()) {
         return others.isEmpty() ? Optional.empty() : Optional.of(step + " is also refused by " + describe(others));
       }
     }
     return Optional.of("it refuses " + step + " in no state of the trace. In state " + last + ", "
-        + falseGuards(spec, trace.states().get(last))
+        + DivergenceCause.falseGuards(spec, trace.states().get(last), this::isStep)
             .map(guards -> "that step is " + (guards.isEmpty() ? "not refused" : "refused by " + describe(guards)))
             .orElse("the spec has no such step"));
   }
 
-  /** Returns the false guards of the step; empty if the spec has no such step in this state. */
-  private Optional<List<FalseConjunct>> falseGuards(Evaluator spec, TraceState at) {
-    StateHandle state = spec.with(spec.initialStates().get(0), at.vars());
-    return spec.actions(state).stream().filter(label -> isSameText(label.step(), step)).findFirst()
-        .map(label -> spec.falseConjuncts(state, label));
+  private boolean isStep(String text) {
+    return isSameText(text, step);
   }
 
   private static boolean isSameText(String one, String other) {
