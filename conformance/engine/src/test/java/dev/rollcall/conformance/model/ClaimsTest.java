@@ -64,6 +64,8 @@ class ClaimsTest {
       INVARIANTS Safe Parity Passed Ordered Listed
       PROPERTY Safe
       """;
+  private static final String INDIRECT =
+      " changed only through vars, another tuple of variables, or the effects of fair actions";
 
   @TempDir
   Path directory;
@@ -127,10 +129,20 @@ class ClaimsTest {
     Claims.write(directory, Map.of("A", withTuples("<<used>>", "5")));
     Map<String, Claims> pinned = Claims.read(directory);
     Claims now = withTuples("<<used, spare>>", "6");
-    String summary = "2 changed only through vars or another tuple of variables";
+    String summary = "2" + INDIRECT;
     assertThat(now.since(pinned.get("A"))).containsExactly("changed PROPERTY Stays", summary);
     assertThat(Claims.changes(pinned, Map.of("A", now)))
         .containsExactly("changed PROPERTY Stays, in A", summary + "\nPROPERTY Grows; fairness WF_vars(Give)");
+  }
+
+  @Test
+  void a_fair_action_that_sets_a_new_variable_changes_fairness_only_indirectly() throws IOException {
+    UnaryOperator<String> withVariable = text -> text.replace("Take ==", "VARIABLES spare, other\nTake ==")
+        .replace("used - 1", "used - 1 /\\ spare' = used /\\ UNCHANGED other");
+    Claims old = claims(text -> text);
+    assertThat(claims(withVariable).since(old)).containsExactly("1" + INDIRECT);
+    assertThat(claims(text -> withVariable.apply(text).replace("used > 0", "used > spare")).since(old))
+        .containsExactly("changed fairness WF_used(Give)");
   }
 
   @Test

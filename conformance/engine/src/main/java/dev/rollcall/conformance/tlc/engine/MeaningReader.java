@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.DecimalNode;
@@ -30,7 +29,16 @@ import tlc2.tool.impl.FastTool;
 final class MeaningReader {
   private final FastTool tool;
   private final SourceText source;
-  private final Map<String, String> withoutTuples = new TreeMap<>();
+  private final Map<String, String> coarse = new TreeMap<>();
+
+  /** What a hash covers. */
+  private enum Detail {
+    EXACT,
+    /** A named tuple of variables counts only by its name. */
+    WITHOUT_TUPLES,
+    /** The effects of actions do not count either, because a new variable changes them. Their guards do count. */
+    WITHOUT_EFFECTS
+  }
 
   MeaningReader(FastTool tool, SourceText source) {
     this.tool = tool;
@@ -40,13 +48,14 @@ final class MeaningReader {
   Meaning read() {
     ModuleNode root = tool.getSpecProcessor().getRootModule();
     Meaning meaning = new Meaning(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(),
-        new TheoremReader(tool, source).read(), withoutTuples);
+        new TheoremReader(tool, source).read(), coarse);
     Stream.<SymbolNode>concat(Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()))
-        .forEach(symbol -> meaning.definitions().put(symbol.getName().toString(), hash(symbol)));
+        .forEach(symbol -> meaning.definitions().put(symbol.getName().toString(), hash(symbol, Detail.WITHOUT_TUPLES)));
     Stream.of(root.getOpDefs()).forEach(each -> addFairness(each.getBody(),
         meaning.fairness().computeIfAbsent(each.getName().toString(), any -> new TreeMap<>())));
     Stream.of(tool.getAssumptions())
-        .forEach(each -> meaning.assumptions().merge("ASSUME " + source.of(each), hash(each), String::concat));
+        .forEach(each -> meaning.assumptions()
+            .merge("ASSUME " + source.of(each), hash(each, Detail.WITHOUT_TUPLES), String::concat));
     return meaning;
   }
 
@@ -60,20 +69,20 @@ final class MeaningReader {
         && called.getArity() == 0 && !called.getInRecursive()) {
       addFairness(called.getBody(), found);
     } else if (!QuantifiedSteps.isStep(formula)) {
-      found.merge(source.of(formula), hash(formula), String::concat);
+      found.merge(source.of(formula), hash(formula, Detail.WITHOUT_EFFECTS), String::concat);
     }
   }
 
-  private String hash(SemanticNode node) {
-    String hash = hash(node, MeaningReader::isBuiltIn);
-    withoutTuples.put(hash, hash(node, definition -> isBuiltIn(definition) || isTuple(definition.getBody())));
+  /** Returns the exact hash of a formula, and records its coarse hash. */
+  private String hash(SemanticNode node, Detail ofCoarse) {
+    String hash = digest(node, Detail.EXACT);
+    coarse.put(hash, digest(node, ofCoarse));
     return hash;
   }
 
-  /** @param isOpaque the definitions that count only by their name and parameters */
-  private static String hash(SemanticNode node, Predicate<OpDefNode> isOpaque) {
+  private static String digest(SemanticNode node, Detail detail) {
     StringBuilder text = new StringBuilder();
-    write(node, isOpaque, new IdentityHashMap<>(), text);
+    write(node, detail, new IdentityHashMap<>(), text);
     return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8)).toString();
   }
 
@@ -86,7 +95,7 @@ final class MeaningReader {
   private static boolean isTuple(SemanticNode formula) {
     if (!(formula instanceof OpApplNode use && use.getOperator() instanceof OpDefNode called)) {
       return false;
-    } else if (BuiltInOPs.getOpCode(use.getOperator().getName()) == ToolGlobals.OPCODE_tup) {
+    } else if (applies(use, ToolGlobals.OPCODE_tup)) {
       return use.getArgs().length > 0 && Stream.of(use.getArgs()).allMatch(part -> isVariable(part) || isTuple(part));
     }
     return called.getArity() == 0 && !called.getInRecursive() && isTuple(called.getBody());
@@ -96,11 +105,35 @@ final class MeaningReader {
     return formula instanceof OpApplNode use && use.getOperator().getKind() == ASTConstants.VariableDeclKind;
   }
 
+  /** Returns whether a formula is an UNCHANGED clause, or has the form {@code x' = e}. */
+  private static boolean isEffect(SemanticNode formula) {
+    return applies(formula, ToolGlobals.OPCODE_unchanged) || (applies(formula, ToolGlobals.OPCODE_eq)
+        && applies(((OpApplNode) formula).getArgs()[0], ToolGlobals.OPCODE_prime));
+  }
+
+  private static boolean applies(SemanticNode formula, int opCode) {
+    return formula instanceof OpApplNode use && BuiltInOPs.getOpCode(use.getOperator().getName()) == opCode;
+  }
+
+  /** Returns the conjuncts of a formula that are not effects. */
+  private static Stream<SemanticNode> withoutEffects(SemanticNode formula) {
+    if (formula instanceof OpApplNode use && GuardReader.isConjunction(use)) {
+      return Stream.of(use.getArgs()).flatMap(MeaningReader::withoutEffects);
+    }
+    return isEffect(formula) ? Stream.empty() : Stream.of(formula);
+  }
+
   /** Serializes a tree. A node that was written before appears as its number, so recursive definitions terminate. */
-  private static void write(SemanticNode node, Predicate<OpDefNode> isOpaque,
-      IdentityHashMap<SemanticNode, Integer> seen, StringBuilder text) {
+  private static void write(
+      SemanticNode node, Detail detail, IdentityHashMap<SemanticNode, Integer> seen, StringBuilder text) {
     if (node == null || seen.putIfAbsent(node, seen.size()) != null) {
       text.append('#').append(seen.get(node));
+      return;
+    } else if (detail == Detail.WITHOUT_EFFECTS
+        && (isEffect(node) || (node instanceof OpApplNode use && GuardReader.isConjunction(use)))) {
+      text.append("(and");
+      withoutEffects(node).forEach(conjunct -> write(conjunct, detail, seen, text));
+      text.append(')');
       return;
     }
     List<SemanticNode> parts = new ArrayList<>();
@@ -118,10 +151,12 @@ final class MeaningReader {
     } else if (node instanceof OpDefNode definition && definition.getBody() != null) {
       parts.addAll(List.of(definition.getParams()));
     }
-    if (!(node instanceof OpDefNode definition && isOpaque.test(definition))) {
+    boolean countsOnlyByName = node instanceof OpDefNode definition
+        && (isBuiltIn(definition) || (detail != Detail.EXACT && isTuple(definition.getBody())));
+    if (!countsOnlyByName) {
       Overrides.parts(node).forEach(parts::add);
     }
-    parts.forEach(part -> write(part, isOpaque, seen, text));
+    parts.forEach(part -> write(part, detail, seen, text));
     text.append(')');
   }
 }
