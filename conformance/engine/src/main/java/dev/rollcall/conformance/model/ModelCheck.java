@@ -56,13 +56,21 @@ public final class ModelCheck {
       return problems().isEmpty();
     }
 
-    /** Returns TLC's messages, and a warning if the model's pin is stale and no longer holds. */
-    public List<TlcMessage> messages() {
+    /** Returns whether the check fails only because the model's pin is missing or differs. */
+    public boolean failsOnlyByPin() {
+      return failures.isEmpty() && !passed();
+    }
+
+    /**
+     * Returns TLC's messages, and a warning if the model's pin is stale and no longer holds.
+     *
+     * @param pinCommand the command line that renews the pin
+     */
+    public List<TlcMessage> messages(String pinCommand) {
       List<TlcMessage> all = new ArrayList<>(result.messages());
       if (result.passed() && model.specHash().equals(Pins.STALE) && !pin.confirms(model)) {
         all.add(TlcMessage.warning(String.format(Locale.ROOT, "the stale pin no longer holds (%,d -> %,d states). "
-            + "If the change is intended, renew it with check --pin %s", model.distinct(), pin.distinct(),
-            model.name())));
+            + "If the change is intended, renew it with %s", model.distinct(), pin.distinct(), pinCommand)));
       }
       return all;
     }

@@ -218,7 +218,7 @@ class ChangeTest extends DoorVerification {
     assertThat(accepted.verified()).isTrue();
     assertThat(accepted.kept()).contains("Small", "Small with faults and mutants", "EachWasInside", "Acquire.free");
     assertThat(accepted.answer().text()).contains("models.json", "definitions.json", "pins.json")
-        .endsWith("step by step: Larger");
+        .contains("their next run only warns").endsWith("no longer holds: Larger");
     assertThat(door.small().distinct()).isEqualTo(18);
     assertThat(verification(STRICT, ModelSet.QUICK, true).run().problems()).isEmpty();
   }
@@ -250,7 +250,7 @@ class ChangeTest extends DoorVerification {
     verification(STRICT, ModelSet.QUICK, true).accept();
     ModelCheck.Result checked = checkLarger();
     assertThat(checked.problems()).isEmpty();
-    assertThat(checked.messages()).singleElement().asString().contains("no longer holds (21 -> 18 states)");
+    assertThat(checked.messages("PIN")).singleElement().asString().contains("no longer holds (21 -> 18 states)");
     Verdict stale = verification(STRICT, ModelSet.STANDARD, true).run();
     assertThat(stale.problems()).isEmpty();
     assertThat(stale.explorations()).extracting(Verdict.ExplorationRow::name).contains("Larger");

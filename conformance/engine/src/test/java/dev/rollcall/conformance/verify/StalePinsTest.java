@@ -31,7 +31,7 @@ class StalePinsTest extends DoorVerification {
     assertThat(verdict.verified()).isTrue();
     assertThat(verdict.messages()).isEmpty();
     assertThat(verdict.notRun()).isEmpty();
-    assertThat(check().messages()).isEmpty();
+    assertThat(check().messages("PIN")).isEmpty();
   }
 
   @Test
@@ -42,6 +42,6 @@ class StalePinsTest extends DoorVerification {
 
     assertThat(verdict.verified()).isTrue();
     assertThat(verdict.messages()).singleElement().asString().contains("a stale pin no longer holds: Small");
-    assertThat(check().messages()).singleElement().asString().contains("renew it with check --pin Small");
+    assertThat(check().messages("PIN")).singleElement().asString().contains("renew it with PIN");
   }
 }

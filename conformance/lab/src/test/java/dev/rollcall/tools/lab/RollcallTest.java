@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.TestProcesses;
 import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.conformance.model.Pins;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
@@ -233,8 +234,17 @@ class RollcallTest {
   @Test
   void the_check_command_fails_if_the_state_count_differs_from_the_one_expected_in_the_manifest() {
     assertThat(check(door().replacing("models.json", "\"distinct\": 21", "\"distinct\": 20"))).isEqualTo(1);
-    assertThat(out).containsSubsequence("FAIL Small", "all properties hold; only the counts differ",
-        "distinct states: found 21, the manifest says 20");
+    assertThat(out).containsSubsequence("FAIL Small: only the pin differs; 21 distinct states",
+        "distinct states: found 21, the manifest says 20", "all properties hold",
+        "scripts/rollcall check --pin Small --spec ");
+  }
+
+  @Test
+  void the_warning_of_a_stale_pin_has_a_command_that_can_be_pasted() throws IOException {
+    DoorSpec spec = door().replacing("models.json", "\"distinct\": 21", "\"distinct\": 20");
+    Pins.markStale(spec.directory(), "Small");
+    assertThat(check(spec)).isZero();
+    assertThat(out + err).contains("renew it with scripts/rollcall check --pin Small --spec ");
   }
 
   @Test
