@@ -7,6 +7,7 @@ import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.report.Git;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -93,18 +94,29 @@ final class DefinitionEdits {
         .toList();
   }
 
-  /** Returns a diff of two versions, without their common leading and trailing lines. */
+  /** Returns the lines that were removed or added. It omits a longest common subsequence of the two versions. */
   private static Stream<String> difference(List<String> old, List<String> now) {
-    int shorter = Math.min(old.size(), now.size());
-    int head = 0;
-    while (head < shorter && old.get(head).equals(now.get(head))) {
-      head++;
+    // The number of lines that the rest of the old version, from i, has in common with the rest of the new one, from j.
+    int[][] common = new int[old.size() + 1][now.size() + 1];
+    for (int i = old.size() - 1; i >= 0; i--) {
+      for (int j = now.size() - 1; j >= 0; j--) {
+        common[i][j] =
+            old.get(i).equals(now.get(j)) ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
+      }
     }
-    int tail = 0;
-    while (head + tail < shorter && old.get(old.size() - 1 - tail).equals(now.get(now.size() - 1 - tail))) {
-      tail++;
+    List<String> lines = new ArrayList<>();
+    int i = 0;
+    int j = 0;
+    while (i < old.size() || j < now.size()) {
+      if (i < old.size() && common[i + 1][j] == common[i][j]) {
+        lines.add("  - " + old.get(i++));
+      } else if (j < now.size() && common[i][j + 1] == common[i][j]) {
+        lines.add("  + " + now.get(j++));
+      } else {
+        i++;
+        j++;
+      }
     }
-    return Stream.concat(old.subList(head, old.size() - tail).stream().map(line -> "  - " + line),
-        now.subList(head, now.size() - tail).stream().map(line -> "  + " + line));
+    return lines.stream();
   }
 }

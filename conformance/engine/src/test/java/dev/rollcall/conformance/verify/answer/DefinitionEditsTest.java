@@ -63,6 +63,14 @@ class DefinitionEditsTest {
   }
 
   @Test
+  void a_line_between_two_edits_is_not_shown() throws Exception {
+    commit();
+    door.replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c]", "  /\\ uses[c]")
+        .replacing("Door.tla", "@ + 1]", "@ + 1]\n  /\\ TRUE");
+    assertThat(edits()).containsExactly("Acquire (Door.tla, line 16):", "  -   /\\ holder = {}", "  +   /\\ TRUE");
+  }
+
+  @Test
   void a_committed_text_that_is_not_the_accepted_one_is_not_shown() throws Exception {
     commit();
     Definitions.write(door.replacing("Door.tla", "(holder) <= 1", "(holder) <= 2").directory());
