@@ -118,6 +118,7 @@ class SingleModuleTest {
     expect(run("prove", "Ring"), 2, "give no NAME");
     expect(run("diff", "HEAD", "Ring"), 2, "give no MODEL");
     expect(CommandRun.of("check", "--library", temp.toString()), 2, "--library needs --spec FILE.tla");
+    expect(CommandRun.of("check", "--spec", temp.toString()), 2, "as in --spec " + temp.resolve("FILE.tla"));
     expect(CommandRun.of("check", "Ring.tla", "--spec", "../../tla"), 2, "name a module with --spec Ring.tla");
   }
 
