@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SpecErrorTest {
   private static SpecError error(TlcRun run) {
@@ -71,11 +73,24 @@ class SpecErrorTest {
     assertThat(error.trace().get(2).vars()).containsEntry("n", Value.of(2));
   }
 
-  @Test
-  void a_value_that_a_configuration_cannot_hold_is_to_be_defined_in_the_module(@TempDir Path temp) throws IOException {
-    Path config = Files.writeString(temp.resolve("Lock.cfg"), "CONSTANT Clients = 1..3");
-    assertThat(error(Specs.lock("Three").withConfigFile(config)).message())
-        .contains("Define the value in the module", "Clients <- ClientsValue");
+  @ParameterizedTest
+  @ValueSource(strings = {"N = 1..3", "N = -1", "N = <<1, 2>>", "N = [a |-> 1]", "N = {1, -1}", "N = SUBSET {1}",
+      "N <- {1, 2}", "N <- 3", "N = 1 INVARIANT x < 2", "N = 1 INVARIANT Below(2)", "N = 1 PROPERTY []Init",
+      "N = {a, b} SYMMETRY Permutations(N)"})
+  void an_expression_in_a_configuration_is_to_be_defined_in_the_module(String text, @TempDir Path temp)
+      throws IOException {
+    Path module = Files.writeString(temp.resolve("M.tla"), """
+        ---- MODULE M ----
+        EXTENDS Naturals, TLC
+        CONSTANT N
+        VARIABLE x
+        Init == x = 0
+        Next == x' = x
+        Below(n) == x < n
+        ====
+        """);
+    Path config = Files.writeString(temp.resolve("M.cfg"), "INIT Init NEXT Next CONSTANT " + text);
+    assertThat(error(TlcRun.of(module, config)).message()).contains("define any other expression in the module");
   }
 
   @Test

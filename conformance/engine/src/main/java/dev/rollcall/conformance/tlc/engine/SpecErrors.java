@@ -27,6 +27,13 @@ public final class SpecErrors {
       Pattern.compile("configuration file at line (\\d+)", Pattern.CASE_INSENSITIVE);
   private static final Pattern UNDEFINED_IN_CONFIG =
       Pattern.compile("(\\S+) specified in the configuration file\\s+is not defined");
+  /** TLC reads an expression in a configuration as a series of names, and so reports it in one of these ways. */
+  private static final Pattern EXPRESSION_IN_CONFIG = Pattern.compile("It was expecting|" + UNDEFINED_IN_CONFIG
+      + "|substitutes for \\S+ with the undefined identifier|not to take any argument");
+  private static final String NO_EXPRESSIONS =
+      "\nA configuration allows only names, natural numbers, strings, Booleans and sets of these: define any other "
+          + "expression in the module, as Def == ..., and name it in the configuration, as in N <- Def or "
+          + "INVARIANT Def.";
   /** The parser announces each file. Newer versions append its URL. */
   private static final Pattern PARSING = Pattern.compile("(?m)^Parsing file (.+?\\.tla)(?: \\(.*\\))?$");
   private static final Pattern UNPARSED = Pattern.compile("Could not parse module (\\w+)");
@@ -40,7 +47,9 @@ public final class SpecErrors {
 
   /** Describes an error that occurred before any state was computed. */
   public static SpecError whileLoading(TlcRun run, Throwable error, String output) {
-    return RunSets.explain(located(run, error, output), run);
+    SpecError found = located(run, error, output);
+    boolean mayBeExpression = EXPRESSION_IN_CONFIG.matcher(found.message()).find();
+    return RunSets.explain(mayBeExpression ? withRemedy(found, NO_EXPRESSIONS) : found, run);
   }
 
   private static SpecError located(TlcRun run, Throwable error, String output) {
@@ -69,8 +78,7 @@ public final class SpecErrors {
     Matcher inConfig = IN_CONFIG.matcher(message);
     if (inConfig.find()) {
       String config = run.configFile().getFileName().toString();
-      return ConfigValues.error(config, LoadedSpec.configText(run)).orElseGet(
-          () -> new SpecError(message, Optional.of(config), Integer.parseInt(inConfig.group(1)), 0, List.of()));
+      return new SpecError(message, Optional.of(config), Integer.parseInt(inConfig.group(1)), 0, List.of());
     }
     Optional<LoadedSpec.Keyword> undefined =
         last(UNDEFINED_IN_CONFIG, message).flatMap(name -> LoadedSpec.word(run, name::equals));
