@@ -169,7 +169,7 @@ public final class AnnotatedSystem {
         return parameter.conversion().apply(value);
       } catch (Unconvertible e) {
         throw new BadAdapterException(parameter.where() + ": for " + parameter.name() + " it expects " + e.getMessage()
-            + ", found " + value);
+            + ", found " + value.describe());
       }
     }
 

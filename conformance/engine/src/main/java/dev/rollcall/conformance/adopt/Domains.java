@@ -53,7 +53,7 @@ record Domains(Map<String, Value> own, Map<String, Value> constants) {
       } catch (Unconvertible e) {
         throw new BadTraceConstantException(parameter.domain(),
             parameter.where() + " takes its elements for " + parameter.name() + " and expects " + e.getMessage()
-                + ", found " + values.get(i));
+                + ", found " + values.get(i).describe());
       }
     }
     return arguments;
@@ -70,7 +70,7 @@ record Domains(Map<String, Value> own, Map<String, Value> constants) {
       return seq.elements();
     }
     throw new BadTraceConstantException(parameter.domain(), parameter.where() + " has a parameter that ranges over it, "
-        + (domain != null ? "but it is not a set: " + domain
+        + (domain != null ? "but it is " + domain.describe() + ", not a set"
             : "but it is neither a @SpecDomain " + new TreeSet<>(own.keySet())
                 + " nor a finite set of the model, which has " + new TreeSet<>(constants.keySet())));
   }

@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.replay;
 
 import dev.rollcall.conformance.trace.Remedy;
+import dev.rollcall.conformance.trace.Value;
 import java.util.Collection;
 import java.util.TreeSet;
 
@@ -60,7 +61,8 @@ public class UnreplayableTraceException extends RuntimeException {
 
     /** Creates the exception from a parameter's expected and actual values. Pass "nothing" for a missing value. */
     public BadParameterException(String action, String parameter, String expected, Object found) {
-      super("action " + action + ", parameter \"" + parameter + "\": expected " + expected + ", found " + found
+      super("action " + action + ", parameter \"" + parameter + "\": expected " + expected + ", found "
+          + (found instanceof Value value ? value.describe() : found)
           + ". Use this parameter name in the action's quantifier in Next, and in the traces");
     }
   }

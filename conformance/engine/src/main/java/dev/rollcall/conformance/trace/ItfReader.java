@@ -110,8 +110,9 @@ public final class ItfReader implements TraceStream {
           case "vars" -> vars = names(key);
           case "params" -> constants = names(key);
           case "loop" -> {
-            if (!(in.value() instanceof Value.Int index)) {
-              throw in.unexpected("the index of a state");
+            Value value = in.value();
+            if (!(value instanceof Value.Int index)) {
+              throw in.fail("expected the index of a state, found " + value.describe(), "Write it as a JSON number");
             }
             loop = Optional.of(index);
           }

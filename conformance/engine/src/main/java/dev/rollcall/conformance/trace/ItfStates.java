@@ -184,7 +184,9 @@ final class ItfStates {
 
   /** Checks that state indices are consecutive. They may start at any number. */
   private void checkIndex(Value index) {
-    if (position == 0 && index instanceof Value.Int number) {
+    if (!(index instanceof Value.Int number)) {
+      throw in.fail("expected #meta.index as an integer, found " + index.describe(), "Write it as a JSON number");
+    } else if (position == 0) {
       firstIndex = number.value().longValue();
     } else if (!index.equals(Value.of(firstIndex + position))) {
       throw in.fail("expected #meta.index " + (firstIndex + position) + ", found " + index,
@@ -268,7 +270,8 @@ final class ItfStates {
           return new Step(name.value(), new Picks(fields));
         }
       }
-      throw in.fail("the action cannot be read from " + (action == null ? "it: the state does not set it" : action),
+      throw in.fail("the action cannot be read from "
+          + (action == null ? "it: the state does not set it" : action.describe()),
           "Name a variable that holds the action's name, or a record with the name as " + String.join(", ", NAMES));
     }
 

@@ -239,6 +239,24 @@ public sealed interface Value extends Comparable<Value> {
         : '"' + string.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"');
   }
 
+  /** Returns the value with its type, for a message about a wrong type, as in {@code the string "0"}. */
+  default String describe() {
+    if (this instanceof Str string) {
+      return "the string \"" + string.value + '"';
+    } else if (this instanceof Int) {
+      return "the number " + this;
+    } else if (this instanceof Bool) {
+      return "the Boolean " + this;
+    } else if (this instanceof Set) {
+      return "the set " + literal();
+    } else if (this instanceof Seq) {
+      return "the sequence " + literal();
+    } else if (this instanceof Rec) {
+      return "the record " + literal();
+    }
+    return this instanceof Fun ? "the function " + literal() : toString();
+  }
+
   private String text(UnaryOperator<String> strings) {
     if (this instanceof Set || this instanceof Seq) {
       List<String> parts = parts().stream().map(part -> part.text(strings)).toList();

@@ -154,7 +154,7 @@ class AnnotatedSystemTest {
   void an_unknown_action_or_mismatched_parameters_are_adapter_errors() {
     assertThatThrownBy(() -> perform("Jump")).isInstanceOf(UnknownActionException.class).hasMessageContaining("Maybe");
     assertThatThrownBy(() -> perform("Why", "c", Value.of(1))).isInstanceOf(BadParameterException.class)
-        .hasMessageContaining("action Why, parameter \"c\": expected a string, found 1");
+        .hasMessageContaining("action Why, parameter \"c\": expected a string, found the number 1");
     assertThatThrownBy(() -> perform("Why")).isInstanceOf(BadParameterException.class)
         .hasMessageContaining("parameter \"c\": expected a value for it, found nothing");
     String remedy = "give the method the same names in the same order, with @SpecParam";
@@ -267,10 +267,10 @@ class AnnotatedSystemTest {
             "has a parameter that ranges over it, but it is neither a @SpecDomain [Amounts] nor a finite set of"
                 + " the model, which has [Nodes]");
     assertThatThrownBy(() -> factory.start(header(Map.of("Clients", Value.of(1))), first(Map.of())))
-        .isInstanceOf(BadTraceConstantException.class).hasMessageContaining("but it is not a set: 1");
+        .isInstanceOf(BadTraceConstantException.class).hasMessageContaining("but it is the number 1, not a set");
     assertThatThrownBy(() -> factory.start(header(Map.of("Clients", Value.setOf(Value.of(1)))), first(Map.of())))
         .isInstanceOf(BadTraceConstantException.class)
-        .hasMessageContaining("expects a string, found 1");
+        .hasMessageContaining("expects a string, found the number 1");
   }
 
   @Test

@@ -38,7 +38,7 @@ class AnswerTest {
       {} {}                 | something follows the object
       {"state":{"n":1}      | the line ends before the object does
       {"refuse":"no"}       | the field "refuse" is none of
-      {"refused":true}      | "refused" must be a string
+      {"refused":true}      | "refused" must be a string, not the Boolean TRUE
       {"returned":{}}       | "returned" must have exactly one field
       {"state":[1]}         | "state" must be an object
       {"state":{"n":null}}  | expected a value, found null

@@ -103,7 +103,7 @@ class ReplayerTest {
     assertThatThrownBy(() -> replay(ToyLock.Fault.NONE, trace))
         .isInstanceOf(BadParameterException.class)
         .hasMessageContaining("lock.itf.json: state 1: action Ask, parameter \"c\"")
-        .hasMessageContaining("expected a client's name, found 7");
+        .hasMessageContaining("expected a client's name, found the number 7");
   }
 
   @Test

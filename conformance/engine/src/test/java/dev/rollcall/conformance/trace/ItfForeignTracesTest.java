@@ -220,7 +220,7 @@ class ItfForeignTracesTest {
     assertThatThrownBy(
         () -> read(folder, ItfOptions.DEFAULT.actionFrom("last"), "{\"x\": 0, \"last\": 0}, {\"x\": 1, \"last\": 3}"))
         .isInstanceOf(TraceFormatException.class)
-        .hasMessageContaining("state 1, variable last: the action cannot be read from 3. Name a variable");
+        .hasMessageContaining("state 1, variable last: the action cannot be read from the number 3. Name a variable");
     assertThatThrownBy(
         () -> read(folder, ItfOptions.DEFAULT.actionFrom("lost"), "{\"x\": 0, \"last\": 0}, {\"x\": 1, \"last\": 3}"))
         .hasMessageContaining("state 1, variable lost: the action cannot be read from it: the state does not set it");

@@ -29,14 +29,14 @@ class ItfMalformedTest {
         arguments("no states", "{'vars': ['v']}", "1:15", "there is no \"states\""),
         arguments("empty states", "{'vars': ['v'], 'states': []}", "1:28", "\"states\" is empty"),
         arguments("no variables", "{'vars': [], 'states': [{}]}", "1:24", "no variables"),
-        arguments("variable names", "{'vars': [1]}", "1:11: vars", "a name as a string, found 1"),
+        arguments("variable names", "{'vars': [1]}", "1:11: vars", "a name as a string, found the number 1"),
         arguments("vars twice", "{'vars': ['v'], 'vars': ['v']}", "1:23", "Duplicate field 'vars'. Remove one"),
-        arguments("meta", "{'#meta': 3}", "1:11: #meta", "#meta as an object, found 3"),
+        arguments("meta", "{'#meta': 3}", "1:11: #meta", "#meta as an object, found the number 3"),
         arguments("shape of states", "{'states': {}}", "1:12", "the states as an array"),
         arguments("truncated", FIRST + "{'v': 1,", "3:9: state 1, variable v", "truncated"),
         arguments("truncated text", FIRST + "{'v': 'ab", "3:10: state 1, variable v", "truncated"),
         arguments("truncated end", FIRST.replace("},", "}]"), "3:1", "truncated"),
-        arguments("no state", FIRST + "7]}", "3:1: state 1", "a state as an object, found 7"),
+        arguments("no state", FIRST + "7]}", "3:1: state 1", "a state as an object, found the number 7"),
         arguments("missing", FIRST + "{'v': 1}]}", "3:8: state 1, variable w", "does not set"),
         arguments("undeclared", "{'states': [{'v': 1}, {'v': 1, 'x': 1}]}", "1:37: state 1, variable x", "first state"),
         arguments(
@@ -53,7 +53,7 @@ class ItfMalformedTest {
             "bigint",
             FIRST + "{'v': {'#bigint': '1x'}}]}",
             "3:19: state 1, variable v",
-            "decimal digits in #bigint, with a leading - if negative, found \"1x\""),
+            "decimal digits in #bigint, with a leading - if negative, found the string \"1x\""),
         arguments(
             "set", FIRST + "{'v': {'#set': 1}}]}", "3:16: state 1, variable v", "elements of #set"),
         arguments(
@@ -62,7 +62,7 @@ class ItfMalformedTest {
             "long pair",
             FIRST + "{'v': {'#map': [[1, 2, 3]]}}]}",
             "3:24: state 1, variable v",
-            "the end of a [key, value] pair, found 3"),
+            "the end of a [key, value] pair, found the number 3"),
         arguments(
             "map key",
             FIRST + "{'v': {'#map': [[1, 2], [1, 3]]}}]}",
@@ -89,16 +89,21 @@ class ItfMalformedTest {
             "3:21: state 1, #meta",
             "expected #meta.index 1, found 5"),
         arguments(
+            "quoted index",
+            FIRST + "{'#meta': {'index': '1'}, 'v': 1}]}",
+            "3:21: state 1, #meta",
+            "expected #meta.index as an integer, found the string \"1\""),
+        arguments(
             "enabled step",
             FIRST + "{'#meta': {'enabled': [3]}, 'v': 1}]}",
             "3:24: state 1, #meta",
-            "an enabled step as a string, found 3"),
+            "an enabled step as a string, found the number 3"),
         arguments(
             "enabled twice",
             FIRST + "{'#meta': {'enabled': ['A', 'A']}, 'v': 1}]}",
             "3:32: state 1, #meta",
             "the enabled step \"A\" is listed twice"),
-        arguments("loop", "{'vars': ['v'], 'loop': 'v'", "1:25", "the index of a state, found \"v\""),
+        arguments("loop", "{'vars': ['v'], 'loop': 'v'", "1:25", "the index of a state, found the string \"v\""),
         arguments("loop beyond", "{'vars': ['v'], 'states': [{'v': 1}], 'loop': 1}", "1:48", "the trace has 1 state"),
         arguments("loop before", "{'vars': ['v'], 'loop': -1, 'states': [{'v': 1}]}", "1:49", "\"loop\" is -1"),
         arguments(

@@ -78,7 +78,7 @@ class TlcDumpTest {
       {"e":"é"}              | 1                  | "context" is not an object
       "state"                | "other"            | state 1 is missing
       [2,                    | [3,                | state 2 is missing
-      [2,                    | [0,                | counted from 1, found 0
+      [2,                    | [0,                | counted from 1, found the number 0
       "action"               | "other"            | no step leads from state 1 to state 2
       }},[2,{"x":["é"]}]     | }},[1,{"x":[]}]    | no step leads from state 1 to state 2
       [2,{"x":["é"]}],{"name | [1,{"x":[]}],{"name | two steps leave state 1

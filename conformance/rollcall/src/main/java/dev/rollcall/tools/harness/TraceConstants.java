@@ -41,7 +41,12 @@ public record TraceConstants(Map<String, Value> values) {
   }
 
   BadTraceConstantException bad(String constant, String expected) {
-    return new BadTraceConstantException(constant, "expected " + expected + ", found " + values.get(constant));
+    return new BadTraceConstantException(
+        constant, "expected " + expected + ", found " + describe(values.get(constant)));
+  }
+
+  private static String describe(Value found) {
+    return found == null ? "nothing" : found.describe();
   }
 
   /** Returns the domain of a function-valued variable in the first state. */
@@ -52,6 +57,6 @@ public record TraceConstants(Map<String, Value> values) {
       return List.copyOf(record.fields().keySet());
     }
     throw new BadTraceConstantException(
-        variable, "expected a function in the first state, found " + first.vars().get(variable));
+        variable, "expected a function in the first state, found " + describe(first.vars().get(variable)));
   }
 }

@@ -75,7 +75,7 @@ class ModelConstantsTest {
   @MethodSource("noVotes")
   void a_vote_count_that_is_not_a_positive_integer_is_rejected(Value votes) {
     constants.put("Votes", votes);
-    isRejected("Votes", "expected a positive number, found " + votes);
+    isRejected("Votes", "expected a positive number, found " + votes.describe());
   }
 
   @Test
@@ -95,7 +95,7 @@ class ModelConstantsTest {
   void the_constants_must_name_the_node_of_a_second_process() {
     vars.put("running", functionOf("n1", "n2", "n1b"));
     constants.put("Second", Value.of("n1b"));
-    isRejected("First", "found null");
+    isRejected("First", "found nothing");
   }
 
   @Test
@@ -109,7 +109,7 @@ class ModelConstantsTest {
   @Test
   void a_trace_whose_first_state_does_not_define_the_nodes_or_the_processes_is_rejected() {
     vars.remove("running");
-    isRejected("running", "expected a function in the first state, found null");
+    isRejected("running", "expected a function in the first state, found nothing");
     vars.put("registry", Value.of("n1"));
     isRejected("registry", "expected a function in the first state");
   }

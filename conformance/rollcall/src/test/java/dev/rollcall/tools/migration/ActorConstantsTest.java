@@ -67,13 +67,13 @@ class ActorConstantsTest {
   @MethodSource("noSizes")
   void a_batch_size_that_is_not_a_positive_integer_is_rejected(Value size) {
     assertThatThrownBy(() -> read(HOST, size)).isInstanceOf(BadTraceConstantException.class)
-        .hasMessageContaining("expected a positive number, found " + size);
+        .hasMessageContaining("expected a positive number, found " + size.describe());
   }
 
   @Test
   void a_trace_is_rejected_unless_it_gives_the_releasable_actors_as_a_set() {
     assertThatThrownBy(() -> read(HOST, Value.of(1), Value.of("a2"))).isInstanceOf(BadTraceConstantException.class)
-        .hasMessageContaining("expected a set, found a2");
+        .hasMessageContaining("expected a set, found the string \"a2\"");
   }
 
   @Test
