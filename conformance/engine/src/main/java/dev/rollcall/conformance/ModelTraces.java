@@ -9,6 +9,7 @@ import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
@@ -40,14 +41,15 @@ final class ModelTraces {
    *
    * @throws AssertionError if model checking fails or the model has no step
    */
-  ModelTraces(Conformance conformance, TestFailures failures) {
+  ModelTraces(Conformance conformance, TestFailures failures, ProgressLines progress) {
     this.failures = failures;
     // With several workers, the traces would differ from run to run.
-    TlcRun run = conformance.run().withWorkers(1).withSets(conformance.factory().sets());
+    TlcRun run = progress.run().withWorkers(1).withSets(conformance.factory().sets());
     CheckResult result = covering.explore(run);
     if (!result.passed()) {
       throw conformance.error(List.of(conformance.modelFailure(result, failures)));
     }
+    run.progress().onPhase("selecting traces");
     suite = covering.suite();
     if (suite.walks().isEmpty()) {
       throw conformance.error(List.of(Conformance.NO_STEP));
@@ -82,11 +84,12 @@ final class ModelTraces {
    * trace has covered. The system executes those steps, but they are not exported and compared again. Refusals are
    * tested once per state.
    */
-  Optional<SharedCheck.Failed> replayAll(ActionCoverage coverage) throws IOException {
+  Optional<SharedCheck.Failed> replayAll(ActionCoverage coverage, ProgressListener progress) throws IOException {
     BitSet compared = new BitSet();
     Iterator<Trace> traces =
         covering.traces(suite, suite.walks(), header, CoveringTraces.Enabled.ONCE_PER_STATE).iterator();
     for (int index = 0; traces.hasNext(); index++) {
+      progress.onPhase("replaying " + name(index) + " of " + suite.walks().size());
       Trace trace = traces.next();
       String name = header.model() + " " + name(index);
       CoveringSuite.Walk walk = suite.walks().get(index);

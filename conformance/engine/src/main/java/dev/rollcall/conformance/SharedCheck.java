@@ -34,43 +34,44 @@ sealed interface SharedCheck {
   record Failed(Optional<Diverged> diverged, AssertionError error) implements SharedCheck {}
 
   /** Explores the model, and runs each of its transitions on the implementation. */
-  static SharedCheck explore(Conformance conformance, TestFailures failures) {
+  static SharedCheck explore(Conformance conformance, TestFailures failures, ProgressLines progress) {
     Optional<Failed> saved = failures.replaySaved();
     if (saved.isPresent()) {
       return saved.get();
     }
-    Exploration found = conformance.explore();
+    Exploration found = conformance.explore(progress);
     if (!found.passed()) {
       return new Failed(found.divergence().map(Exploration.Divergence::diverged),
           conformance.error(List.of(conformance.failure(found, failures))));
     }
     if (conformance.coverageGaps(found, action -> true).isEmpty()) {
-      conformance.printSummary(found);
+      conformance.printSummary(found, progress.seconds());
     }
     return new Passed(found.coverage().counts().keySet(), selected -> conformance.coverageGaps(found, selected));
   }
 
   /** Checks the model with TLC, replays its covering traces from JSON, and then replays the given files. */
-  static SharedCheck replay(Conformance conformance, List<String> actions, List<Path> files, TestFailures failures)
-      throws IOException {
+  static SharedCheck replay(Conformance conformance, List<String> actions, List<Path> files, TestFailures failures,
+      ProgressLines progress) throws IOException {
     Optional<Failed> saved = failures.replaySaved();
     if (saved.isPresent()) {
       return saved.get();
     }
     ModelTraces model;
     try {
-      model = new ModelTraces(conformance, failures);
+      model = new ModelTraces(conformance, failures, progress);
     } catch (AssertionError e) {
       return new Failed(Optional.empty(), e);
     }
     ActionCoverage coverage = new ActionCoverage();
-    Optional<Failed> failed = model.replayAll(coverage);
+    Optional<Failed> failed = model.replayAll(coverage, progress.run().progress());
     if (failed.isPresent()) {
       return failed.get();
     }
     // A trace file has its own constants, so do not try the model's steps on it: they may not exist there.
     Replayer replayer = new Replayer(conformance.factory()).assumingUnobserved();
     for (Path file : files) {
+      progress.run().progress().onPhase("replaying " + file);
       TraceSource source = TraceSource.file(file);
       if (replayer.replay(source, coverage) instanceof Diverged diverged) {
         return new Failed(Optional.of(diverged),

@@ -36,7 +36,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -101,20 +102,25 @@ public final class LiveWalks {
       return Optional.empty();
     }
     TransitionGraph all = graph.build();
-    return takeEach(all, progress, walk -> {
-      walks++;
-      return RefusalPass.runAll(pass -> take(walk, all, pass));
+    return takeEach(all, progress, (walk, pass) -> {
+      walks += pass.isFirst() ? 1 : 0;
+      return take(walk, all, pass);
     });
   }
 
-  /** Takes walks that cover a graph, up to the first divergence. */
+  /** Takes walks that cover a graph, each in all its passes, up to the first divergence. */
   static Optional<Divergence> takeEach(
-      TransitionGraph graph, ProgressListener progress, Function<Walk, Optional<Divergence>> take) {
+      TransitionGraph graph, ProgressListener progress, BiFunction<Walk, RefusalPass, Optional<Divergence>> take) {
     progress.onPhase("planning live walks");
     List<Walk> planned = CoveringSuite.of(graph, CoveringSuite.Options.DEFAULT).walks();
     for (int i = 0; i < planned.size(); i++) {
-      progress.onPhase(String.format(Locale.ROOT, "live walk %,d of %,d", i + 1, planned.size()));
-      Optional<Divergence> found = take.apply(planned.get(i));
+      Walk walk = planned.get(i);
+      String phase = String.format(Locale.ROOT, "live walk %,d of %,d", i + 1, planned.size());
+      AtomicInteger passes = new AtomicInteger();
+      Optional<Divergence> found = RefusalPass.runAll(pass -> {
+        progress.onPhase(passes.incrementAndGet() == 1 ? phase : phase + ", pass " + passes.get());
+        return take.apply(walk, pass);
+      });
       if (found.isPresent()) {
         return found;
       }

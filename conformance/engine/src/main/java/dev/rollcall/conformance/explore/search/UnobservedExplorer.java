@@ -312,13 +312,13 @@ public final class UnobservedExplorer {
    */
   private Optional<Divergence> walk() {
     TransitionGraph all = graph.build();
-    return LiveWalks.takeEach(all, progress, walk -> {
-      walks++;
+    return LiveWalks.takeEach(all, progress, (walk, pass) -> {
+      walks += pass.isFirst() ? 1 : 0;
       List<Move> path =
           IntStream.range(0, walk.length()).mapToObj(i -> moves.get(Integer.parseInt(all.label(walk.edge(i)))))
               .toList();
-      return RefusalPass.runAll(pass -> follow(starts.get(all.key(walk.start())), path, pass)
-          .map(found -> new Divergence(Check.LIVE_WALK, found.trace(), pass.noted(found.diverged()))));
+      return follow(starts.get(all.key(walk.start())), path, pass)
+          .map(found -> new Divergence(Check.LIVE_WALK, found.trace(), pass.noted(found.diverged())));
     });
   }
 
