@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows every diff and console block of docs/changing-the-specification.md in a fresh copy of the repository. */
+/** Follows every diff and console block of the tutorials on the specification, in a fresh copy of the repository. */
 @Tag("slow")
 class TutorialTest {
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -49,8 +49,12 @@ class TutorialTest {
   void the_tutorial_patches_apply_and_its_commands_print_the_documented_output()
       throws IOException, InterruptedException {
     run(CLONE, "");
-    List<MatchResult> blocks =
-        BLOCK.matcher(Files.readString(ROOT.resolve("docs/changing-the-specification.md"))).results().toList();
+    followPage("docs/changing-the-specification.md");
+    followPage("conformance/examples/add-an-action.md");
+  }
+
+  private void followPage(String page) throws IOException, InterruptedException {
+    List<MatchResult> blocks = BLOCK.matcher(Files.readString(ROOT.resolve(page))).results().toList();
     assertThat(blocks).extracting(block -> block.group(1)).contains("diff", "console");
     for (MatchResult block : blocks) {
       if (block.group(1).equals("diff")) {
