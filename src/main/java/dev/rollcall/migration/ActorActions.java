@@ -5,6 +5,10 @@ import java.util.List;
 
 /** The actions on actors, in the order of the specification's {@code Next}. Immutable. */
 public record ActorActions(List<ActorAction> all) {
+  /**
+   * The actions of actors. Also add a new one to the harness's {@code MigrationSystem} and, if it moves several actors
+   * at once, to {@code JournalSteps} and {@code EventNumbers}.
+   */
   public static final ActorActions STANDARD = new ActorActions(List.of(
       new ActivateActor(), new PlaceActor(), new DeactivateActor(), new ReleaseActor(), new HandOverActors(),
       new MigrateActors(), new ForgetActors()));

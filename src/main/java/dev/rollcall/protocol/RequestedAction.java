@@ -7,7 +7,8 @@ import java.util.function.Predicate;
  * An action that a member takes only on request. The runtime has one shared task for all such actions.
  *
  * <p>TLA+: an action of {@code Requests}. It is enabled only if the constant {@code Faults} contains the name of its
- * request.
+ * request. Add that name to {@code FaultNames}. To offer the request, add a method to {@code RunningMember} that
+ * returns {@code request(Action.class, target)}.
  */
 public abstract class RequestedAction extends ProtocolAction {
   private final String request;

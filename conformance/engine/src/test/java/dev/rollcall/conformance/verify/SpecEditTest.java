@@ -139,7 +139,8 @@ class SpecEditTest extends DoorVerification {
     assertThat(List.of(first, cached)).allSatisfy(verdict -> {
       assertThat(verdict.problems()).isEmpty();
       assertThat(verdict.messages()).map(MessageRow::toString)
-          .containsExactly("warning: SomeoneComesOut: the committed trace can no longer be followed at Leave");
+          .containsExactly("warning: SomeoneComesOut: the committed trace can no longer be followed at Leave. "
+              + "Check that you meant to disable that step; a run of the whole system searches for another trace");
     });
   }
 

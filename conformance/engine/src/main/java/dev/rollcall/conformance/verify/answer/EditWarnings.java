@@ -23,7 +23,8 @@ public final class EditWarnings {
   public static List<MessageRow> blockedWitnesses(List<JobFindings.Regression> regressions) {
     Map<String, List<TlcMessage>> byWitness = new TreeMap<>();
     regressions.forEach(each -> each.blocked().forEach((witness, action) -> byWitness.put(witness,
-        List.of(TlcMessage.warning("the committed trace can no longer be followed at " + action)))));
+        List.of(TlcMessage.warning("the committed trace can no longer be followed at " + action
+            + ". Check that you meant to disable that step; a run of the whole system searches for another trace")))));
     return MessageRow.of(byWitness);
   }
 
