@@ -11,7 +11,7 @@ public enum ModelSet {
   /** The default set, to check on every push. */
   @JsonProperty("standard")
   STANDARD,
-  /** The standard set, plus the large models that combine all kinds of faults. */
+  /** The standard set, plus the largest models. */
   @JsonProperty("full")
   FULL,
   /** Models too large for TLC: only the implementation is explored, up to a time limit. */
