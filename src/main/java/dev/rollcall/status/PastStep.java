@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param versionstamp its position; later steps have greater ones
  * @param at the member's wall-clock time; for display only
- * @param action the name of the action, as in docs/protocol.md
+ * @param action the name of the action, as in the specification
  * @param node the node that took it
  * @param incarnation the incarnation of its process after the step; 0 if it has left
  * @param target the other node that the step concerns, if any

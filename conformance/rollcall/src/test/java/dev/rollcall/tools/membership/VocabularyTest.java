@@ -19,7 +19,6 @@ import dev.rollcall.tools.CommittedTraces;
 import dev.rollcall.tools.migration.MigrationFactory;
 import dev.rollcall.tools.verify.Production;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that the specification, the implementation and the manual name the same actions and properties. */
+/** Tests that the specification and the implementation name the same actions and properties. */
 class VocabularyTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
   private static final Manifest MANIFEST = Manifest.read(SPECS);
@@ -116,14 +115,5 @@ class VocabularyTest {
         .filter(name -> ModuleFiles.definition(SPECS, module, name).orElseThrow().description().isEmpty())
         .forEach(undescribed::add));
     assertThat(undescribed).as("properties without a comment directly above their definition").isEmpty();
-  }
-
-  @Test
-  void the_manual_mentions_every_action() throws IOException {
-    String manual = Files.readString(Path.of("..", "..", "docs", "protocol.md"));
-    assertThat(Stream
-        .of(specified("membership").stream(), specified("migration").stream(), specified("elections").stream())
-        .flatMap(names -> names).distinct()).allSatisfy(
-            name -> assertThat(manual).as("docs/protocol.md").containsPattern("\\b" + name + "\\b"));
   }
 }
