@@ -12,7 +12,8 @@ import dev.rollcall.store.ReadView;
  *
  * <p>If a running machine is cloned, the fences of both copies pass. The copy whose heartbeat comes second stops
  * providing fences, normally within one heartbeat interval. If the commit of that heartbeat has an unknown outcome, it
- * can mistake the other copy's heartbeat for its own, and continue for another interval.
+ * can mistake the other copy's heartbeat for its own, and continue for another interval. Its earlier steps are not
+ * undone: an actor that it activated is placed on the other copy, and if it began to leave, the other must restart.
  */
 public interface Fence {
 
