@@ -39,6 +39,18 @@ import tlc2.value.impl.ValueExcept;
  * misses some violations, and does not report transitions. At load time, {@code ClassPatcher} redirects each affected
  * call to the method of the same name here. The receiver of an instance call becomes the first argument.
  *
+ * <p>Numbers in parentheses are issues of tlaplus/tlaplus. Names such as tlc-020 are findings of
+ * tlaplus/model-checker-hardening. The engine also handles these bugs, which have no method of their own here:
+ * <ul>
+ * <li>A constant that is overridden with a random value has several values (648). The override is rejected.
+ * <li>Fingerprints keep only the low byte of each character, so different states can count as one.
+ * <li>An evaluation error in a liveness property goes unreported in an initial state (1440, tlc-008).
+ * <li>A product in a temporal formula is treated as a constant (tlc-015).
+ * <li>A counterexample lacks its last state if another step cannot be evaluated (tlc-024). A distributed run reports
+ *     that step's error instead.
+ * <li>Some errors have a wrong position or no message (tlc-001 to 003, 007, 009, 010, 019, 021).
+ * </ul>
+ *
  * <p>Each loaded copy of this class serves one run at a time, so its static fields belong to that run.
  */
 public final class TlcHooks {
@@ -171,7 +183,7 @@ public final class TlcHooks {
 
   /**
    * Adds a node to TLC's liveness graph, preserving the state's "explored" mark. Before release 1.7.4, TLC clears the
-   * mark and never examines the node's successors.
+   * mark and never examines the node's successors (971).
    */
   public static void recordNode(TableauDiskGraph graph, long state, int node) {
     boolean isExplored = graph.isDone(state);
@@ -181,7 +193,7 @@ public final class TlcHooks {
     }
   }
 
-  /** Copies EXCEPT clauses before applying them. Functions may share clauses, and TLC before 1.8.0 mutates them. */
+  /** Copies EXCEPT clauses before applying them. Functions share them, and TLC before 1.8.0 mutates them (1302). */
   public static Value takeExcept(Value function, ValueExcept[] excepts) {
     return function.takeExcept(
         Arrays.stream(excepts).map(except -> new ValueExcept(except, except.idx)).toArray(ValueExcept[]::new));
@@ -191,20 +203,20 @@ public final class TlcHooks {
     return function.takeExcept(new ValueExcept(except, except.idx));
   }
 
-  /** Converts a function to a sequence, or returns null. Before release 1.8.0, TLC's method drops EXCEPT updates. */
+  /** Converts a function to a sequence, or returns null. Before release 1.8.0, TLC drops EXCEPT updates (1145). */
   public static Value toTuple(Value function) {
     return function.toFcnRcd().toTuple();
   }
 
   /**
    * Evaluates the body of a LAMBDA, preserving TLC's "inside ENABLED" flag. Before release 1.8.0, TLC drops the flag,
-   * and then confuses the variables of an action imported by INSTANCE.
+   * and then confuses the variables of an action imported by INSTANCE (725).
    */
   public static IValue eval(ITool tool, SemanticNode body, Context context, TLCState from, TLCState to, int control) {
     return tool.eval(body, context, from, to, to instanceof TLCStateFun ? EvalControl.setEnabled(control) : control);
   }
 
-  /** Detects equal function sets with an empty domain or range, which TLC compares incorrectly. */
+  /** Detects equal function sets with an empty domain or range, which TLC compares incorrectly (1407, tlc-022). */
   public static boolean areEqual(Object functions, Object other) {
     return other instanceof SetOfFcnsValue those && SetSizes.areTriviallyEqual((SetOfFcnsValue) functions, those);
   }
@@ -216,13 +228,13 @@ public final class TlcHooks {
 
   /**
    * Simplifies a liveness formula after pushing its negations to the leaves. Otherwise TLC's tableau ignores a negated
-   * temporal formula under another temporal operator, and finds spurious counterexamples.
+   * temporal formula under another temporal operator, and finds spurious counterexamples (tlc-014).
    */
   public static LiveExprNode simplify(LiveExprNode formula) {
     return formula.pushNeg(false).simplify();
   }
 
-  /** Detects FALSE in a tableau node, as produced by {@code FALSE ~> P}. Older TLC versions accept such a node. */
+  /** Detects FALSE in a tableau node, as produced by {@code FALSE ~> P}. Older TLC versions accept it (604). */
   public static boolean containsFalse(Object node) {
     TBPar formulas = (TBPar) node;
     return IntStream.range(0, formulas.size()).mapToObj(formulas::exprAt)
@@ -231,7 +243,7 @@ public final class TlcHooks {
 
   /**
    * Multiplies the numbers of disjuncts of two temporal formulas, and throws on overflow. Before release 1.8.0, TLC
-   * lets the product overflow to 0 and drops the formula as unsatisfiable.
+   * lets the product overflow to 0 and drops the formula as unsatisfiable (742).
    */
   public static int countDisjuncts(int these, int those) {
     if ((long) these * those > Integer.MAX_VALUE) {
@@ -242,7 +254,10 @@ public final class TlcHooks {
     return these * those;
   }
 
-  /** Binds a parameter of a temporal formula. Normalizes (sorts) the value now, as all TLC workers will share it. */
+  /**
+   * Binds a parameter of a temporal formula. Normalizes (sorts) the value now, as all TLC workers will share it (1445,
+   * tlc-020).
+   */
   public static Context cons(Context context, SymbolNode name, Object value) {
     return shared(context.cons(name, value));
   }
