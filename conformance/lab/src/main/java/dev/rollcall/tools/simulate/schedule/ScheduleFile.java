@@ -20,7 +20,19 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reads and writes schedules as JSON, with one entry per line. Stateless and thread-safe. */
+/**
+ * Reads and writes schedules as JSON, with one entry per line. Stateless and thread-safe.
+ *
+ * <pre>{@code
+ * {"seed":99,"nodes":3,"votes":1,"probes":true,"lasts":"PT5M","entries":[
+ * {"at":"PT4M57.611S","action":"ActivateActor","nodes":["n3"],"actor":"actor2"}
+ * ]}
+ * }</pre>
+ *
+ * <p>{@link Schedule} explains these fields. An entry without {@code nodes} applies to all nodes. The optional fields
+ * are {@code lease}, {@code failureTimeout}, {@code forgetAfter}, {@code allHostActors} and {@code links}. Each link
+ * has a {@code roundTrip}, and in {@code readVersion} the additional delay for getting a read version.
+ */
 public final class ScheduleFile {
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
