@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
         "The command always waits until the node's lease has expired. It computes that time from the lease and "
             + "maxDrift that the cluster has recorded; --lease and --max-drift can raise these values, but not lower "
             + "them. If the node's record states no lease, it uses --lease, or else the longest lease of the other "
-            + "nodes, and at least 10s.",
+            + "nodes, and at least 10s. Where no value is recorded, too low a --lease or --max-drift could remove a "
+            + "node that is still acting.",
         "",
         "Before it removes a node that counts towards the quorum, it shows the effect on the quorum. It asks for "
             + "confirmation if the quorum shrinks, or if another node that counts has sent no heartbeat either. "
