@@ -187,7 +187,7 @@ public final class Replayer {
             "the trace does not name the action that leads here. Quint names it if it runs with --mbt. For Apalache,"
                 + " keep it in a variable of the spec, and give that to "
                 + Remedy.of("--action-from", "ItfOptions.actionFrom") + ". Or record it as"
-                + " \"action\", and its parameters as \"params\", in the state's \"#meta\"");
+                + " the string \"action\", and its parameters as the object \"params\", in the state's \"#meta\"");
       }
       return state.params() instanceof Picks || system.chosenParameters(state.action()).isEmpty()
           ? state.params()

@@ -7,9 +7,14 @@ import java.util.List;
  * The order of the checks of a {@link Verification}, in each of three cases. Every order has the same checks, and puts
  * the likeliest failure first. A step that only some orders have is one of two kinds: it runs part of a later step
  * ahead of time, or it has nothing to do unless the spec was edited.
+ *
+ * <p>If TLC has met an error in the spec, the run ends by listing every variable that an action leaves undetermined.
  */
 enum CheckOrder {
-  /** The spec is as it was accepted. Its state graphs are pinned, so the explorations need not wait for TLC. */
+  /**
+   * The spec is as it was accepted, and {@link #CODE_EDITED} does not apply. The state graphs are pinned, so the
+   * explorations need not wait for TLC.
+   */
   NOTHING_EDITED(
       Step.MANIFEST,
       Step.SPECIFICATION,
@@ -35,8 +40,9 @@ enum CheckOrder {
       Step.UNCHANGED_INPUTS),
 
   /**
-   * The spec was edited, or a model has no current pin. A wrong spec is blamed before the code: TLC checks a trace or a
-   * model before the implementation is compared with it.
+   * The spec was edited, or a model has no current pin. TLC checks each trace and each model before the implementation
+   * is compared with it, so that a wrong spec is blamed before the code. Only a forbidden step or a witness can blame
+   * the code before the proofs and the other models have run.
    */
   SPEC_EDITED(
       Step.MANIFEST,
@@ -67,8 +73,8 @@ enum CheckOrder {
       Step.UNCHANGED_INPUTS),
 
   /**
-   * Only the code was edited, so every result on the spec is cached. The traces find a removed guard. The simulations
-   * come next, because only they run all of the code.
+   * Only the code was edited: the run is fail-fast, and every result on the spec is cached, but an exploration is not.
+   * The traces find a removed guard. The simulations come next, because only they run all of the code.
    */
   CODE_EDITED(
       Step.MANIFEST,
@@ -106,9 +112,9 @@ enum CheckOrder {
      */
     EDITED_MUTANTS,
     /**
-     * Finds a guard that only the spec has. TLC checks the quick models that take an edited action, until one has
-     * another state graph. The implementation must refuse the steps that this model forbids. Any other divergence
-     * waits, because the spec may be at fault.
+     * In a fail-fast run, finds a guard that only the spec has. TLC checks the quick models that take an edited action,
+     * until one has another state graph. The implementation must refuse the steps that this model forbids. Any other
+     * divergence waits, because the spec may be at fault.
      */
     FORBIDDEN_STEPS,
     /** TLC follows the other committed traces in the edited spec, and checks the properties along them. */
@@ -147,7 +153,10 @@ enum CheckOrder {
     REQUIRED_MUTANTS,
     /** The witnesses and guard traces still test the guards. */
     TESTED_GUARDS(Activity.EVIDENCE),
-    /** The whole implementation runs under injected faults, and is checked through its public API. */
+    /**
+     * The whole implementation runs under injected faults, and is checked through its public API. After a violation or
+     * a divergence, this step only lists the simulations as not run.
+     */
     SIMULATIONS,
     /** The simulations took every protocol action. */
     SIMULATED_ACTIONS,

@@ -90,7 +90,7 @@ class SpecErrorTest {
         ====
         """);
     Path config = Files.writeString(temp.resolve("M.cfg"), "INIT Init NEXT Next CONSTANT " + text);
-    assertThat(error(TlcRun.of(module, config)).message()).contains("define any other expression in the module");
+    assertThat(error(TlcRun.of(module, config)).message()).contains("If you wrote an expression, define it");
   }
 
   @Test

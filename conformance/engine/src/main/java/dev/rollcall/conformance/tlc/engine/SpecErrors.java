@@ -31,9 +31,9 @@ public final class SpecErrors {
   private static final Pattern EXPRESSION_IN_CONFIG = Pattern.compile("It was expecting|" + UNDEFINED_IN_CONFIG
       + "|substitutes for \\S+ with the undefined identifier|not to take any argument");
   private static final String NO_EXPRESSIONS =
-      "\nA configuration allows only names, natural numbers, strings, Booleans and sets of these: define any other "
-          + "expression in the module, as Def == ..., and name it in the configuration, as in N <- Def or "
-          + "INVARIANT Def.";
+      "\nIf you wrote an expression, define it in the module, as Def == ..., and name it in the configuration, as in "
+          + "N <- Def or INVARIANT Def. A configuration allows only names, natural numbers, strings, Booleans and sets "
+          + "of these.";
   /** The parser announces each file. Newer versions append its URL. */
   private static final Pattern PARSING = Pattern.compile("(?m)^Parsing file (.+?\\.tla)(?: \\(.*\\))?$");
   private static final Pattern UNPARSED = Pattern.compile("Could not parse module (\\w+)");
