@@ -50,7 +50,7 @@ class TutorialTest {
       throws IOException, InterruptedException {
     run(CLONE, "");
     followPage("docs/changing-the-specification.md");
-    followPage("conformance/examples/add-an-action.md");
+    followPage("conformance/add-an-action.md");
   }
 
   private void followPage(String page) throws IOException, InterruptedException {
