@@ -4,66 +4,89 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemorySnapshot;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Records the keys from which a step read outdated values that may have affected its outcome. Not thread-safe. */
+/**
+ * Records the keys from which a step read outdated values that may have affected its outcome. A transaction that does
+ * not commit counts too, because the step may trust its refusal, or keep a value for the retry. Such a read is
+ * forgotten only once a later transaction repeats it. Not thread-safe.
+ */
 public final class OutdatedReads {
   private final Set<Bytes> committed = new TreeSet<>();
-  /**
-   * The outdated reads of the latest transaction. Unless the step retries, it has relied on them, even without a
-   * commit.
-   */
-  private final Set<Bytes> latest = new TreeSet<>();
+  /** The outdated keys that each read of an uncommitted transaction has covered. */
+  private final Map<KeyRange, List<Bytes>> unrepeated = new HashMap<>();
   private boolean hasOccurred;
 
   void beginStep() {
     hasOccurred = false;
     committed.clear();
-    latest.clear();
+    unrepeated.clear();
   }
 
-  void beginTransaction() {
-    latest.clear();
+  /** Tracks a new transaction that reads the current contents of the store. */
+  Transaction trackFresh(Transaction transaction) {
+    return unrepeated.isEmpty() ? transaction : new Reads(transaction, read -> List.of());
   }
 
   /** Tracks a new transaction that reads {@code stale}, while the store holds {@code current}. */
-  Transaction track(Transaction transaction, MemorySnapshot stale, MemorySnapshot current) {
-    beginTransaction();
-    return new TrackedTransaction(transaction) {
-      @Override
-      protected void onKey(Access access, Bytes key) {
-        if (access != Access.WRITE && !Objects.equals(stale.get(key), current.get(key))) {
-          latest.add(key);
-          hasOccurred = true;
-        }
-      }
+  Transaction trackStale(Transaction transaction, MemorySnapshot stale, MemorySnapshot current) {
+    return new Reads(transaction, read -> Stream.concat(stale.getRange(read).stream(), current.getRange(read).stream())
+        .map(KeyValue::key).filter(key -> !Objects.equals(stale.get(key), current.get(key))).toList());
+  }
 
-      @Override
-      protected void onRange(Access access, KeyRange range) {
-        stale.getRange(range).forEach(entry -> onKey(access, entry.key()));
-        current.getRange(range).forEach(entry -> onKey(access, entry.key()));
-      }
+  private final class Reads extends TrackedTransaction {
+    private final Function<KeyRange, List<Bytes>> outdatedIn;
+    private final List<Bytes> own = new ArrayList<>();
 
-      @Override
-      public CommitOutcome tryCommit() {
-        CommitOutcome outcome = super.tryCommit();
-        if (outcome instanceof CommitOutcome.Committed) {
-          committed.addAll(latest);
-        }
-        latest.clear();
-        return outcome;
+    Reads(Transaction transaction, Function<KeyRange, List<Bytes>> outdatedIn) {
+      super(transaction);
+      this.outdatedIn = outdatedIn;
+    }
+
+    @Override
+    protected void onKey(Access access, Bytes key) {
+      onRange(access, KeyRange.single(key));
+    }
+
+    @Override
+    protected void onRange(Access access, KeyRange range) {
+      if (access == Access.WRITE) {
+        return;
       }
-    };
+      List<Bytes> outdated = outdatedIn.apply(range);
+      if (outdated.isEmpty()) {
+        unrepeated.remove(range);
+      } else {
+        unrepeated.put(range, outdated);
+        own.addAll(outdated);
+        hasOccurred = true;
+      }
+    }
+
+    @Override
+    public CommitOutcome tryCommit() {
+      CommitOutcome outcome = super.tryCommit();
+      if (outcome instanceof CommitOutcome.Committed) {
+        committed.addAll(own);
+      }
+      return outcome;
+    }
   }
 
   public List<String> keys() {
-    return Stream.concat(committed.stream(), latest.stream()).distinct().map(Keys::describe).toList();
+    return Stream.concat(committed.stream(), unrepeated.values().stream().flatMap(List::stream)).distinct().sorted()
+        .map(Keys::describe).toList();
   }
 
   /**

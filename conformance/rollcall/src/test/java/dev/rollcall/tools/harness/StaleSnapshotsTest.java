@@ -3,11 +3,19 @@ package dev.rollcall.tools.harness;
 import static dev.rollcall.tools.mutants.MutantFactory.withStoreWrapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.Refusal;
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelExploration;
+import dev.rollcall.protocol.Attempt;
+import dev.rollcall.protocol.Guard;
+import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.protocol.Guards;
+import dev.rollcall.protocol.NodeJoinComplete;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
@@ -19,8 +27,11 @@ import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.mutants.ProductionMutants;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -97,7 +108,7 @@ class StaleSnapshotsTest {
   }
 
   @Test
-  void an_outdated_read_counts_until_its_transaction_is_retried() {
+  void an_outdated_read_counts_until_a_retry_repeats_it() {
     try (Transaction stale = speculative()) {
       stale.get(KEPT);
       assertThat(shared.outdatedReads().keys()).isEmpty();
@@ -105,13 +116,31 @@ class StaleSnapshotsTest {
     }
     assertThat(shared.outdatedReads().keys())
         .containsExactly(Keys.describe(DELETED), Keys.describe(INSERTED), Keys.describe(UPDATED));
-    step(retry -> retry.get(UPDATED));
+    step(retry -> retry.getRange(KeyRange.ALL));
     assertThat(shared.outdatedReads().keys()).isEmpty();
   }
 
+  @Test
+  void a_value_that_is_kept_across_a_conflict_counts_as_outdated() {
+    try (Transaction stale = speculative()) {
+      stale.getAll(List.of(UPDATED, DELETED));
+      stale.set(KEPT, NEW);
+      assertThat(stale.tryCommit()).isEqualTo(CommitOutcome.Conflict.INSTANCE);
+    }
+    step(retry -> {
+      retry.get(DELETED);
+      retry.set(KEPT, NEW);
+    });
+    assertThat(shared.outdatedReads().keys()).containsExactly(Keys.describe(UPDATED));
+  }
+
   private static String divergence(ExplorableSystem.Factory factory) {
-    return ModelExploration.inLockstep(SPEC, Manifest.read(SPEC).model("QuickClones").orElseThrow(), 1, factory,
-        ExploreOptions.ALL.withChecks(Set.of(Check.TRANSITION, Check.REFUSAL)), List.of(), shown -> {})
+    return divergence("QuickClones", factory, ExploreOptions.ALL.withChecks(Set.of(Check.TRANSITION, Check.REFUSAL)));
+  }
+
+  private static String divergence(String model, ExplorableSystem.Factory factory, ExploreOptions options) {
+    return ModelExploration
+        .inLockstep(SPEC, Manifest.read(SPEC).model(model).orElseThrow(), 1, factory, options, List.of(), shown -> {})
         .exploration().divergence().orElseThrow().text("").replaceAll("\\s+", " ");
   }
 
@@ -127,6 +156,22 @@ class StaleSnapshotsTest {
     });
     assertThat(divergence(flawed)).contains(", after an outdated read: ")
         .containsPattern("Outdated read: the step's snapshot lacked the latest write to cluster/replay/");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_serial_execution_that_keeps_an_outdated_value_is_named_as_the_cause() {
+    Map<Attempt, Boolean> kept = new WeakHashMap<>();
+    ProtocolAction standard = new NodeJoinComplete();
+    List<Guard<? super Attempt>> guards = new ArrayList<>(standard.guards());
+    guards.set(guards.indexOf(Guards.QUORUM),
+        new Guard<>("quorum", Refusal.NO_QUORUM, attempt -> kept.computeIfAbsent(attempt, Guards.QUORUM.test()::test)));
+    MembershipFactory keepsQuorum =
+        new MembershipFactory(Protocol.standard().with(GuardedAction.withGuards(standard, guards)));
+
+    assertThat(divergence("Quick", keepsQuorum, ExploreOptions.ALL)).contains(", after an outdated read: ",
+        "a serial execution, in which NodeJoinComplete(p = n2) may be wrong. Outdated read: ",
+        "lacked the latest write to cluster/replay/nodes/");
   }
 
   @Test
