@@ -3,15 +3,27 @@ package dev.rollcall.tools.conflicts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The code of the implementation that is calling the store when this object is created. */
 public final class CallSite {
   private static final int MAX_METHODS = 5;
   private static final List<String> OMITTED =
       List.of("java.", "dev.rollcall.store.", "dev.rollcall.tools.", "dev.rollcall.conformance.");
+  private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-  /** Decoding a stack trace costs far more than capturing it, so that is left to {@link #toString}. */
+  /** Decoding a stack trace costs far more than capturing it, so that is left to the methods that need it. */
   private final Throwable stack = new Throwable();
+
+  /** Returns whether this thread is in a method that the class itself declares. Costs less than {@link #isIn}. */
+  static boolean isCalledFrom(Class<?> type) {
+    return WALKER.walk(frames -> frames.anyMatch(frame -> frame.getDeclaringClass() == type));
+  }
+
+  /** Returns whether the class declares one of the calling methods. */
+  boolean isIn(Class<?> type) {
+    return Stream.of(stack.getStackTrace()).anyMatch(frame -> frame.getClassName().equals(type.getName()));
+  }
 
   /** Returns the calling methods with their lines, innermost first. */
   @Override

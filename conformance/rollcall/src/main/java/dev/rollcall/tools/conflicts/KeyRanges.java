@@ -12,6 +12,15 @@ final class KeyRanges {
     return one.begin().compareTo(other.end()) < 0 && other.begin().compareTo(one.end()) < 0;
   }
 
+  static boolean overlap(List<KeyRange> some, KeyRange other) {
+    for (KeyRange one : some) {
+      if (overlap(one, other)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns the parts of the range that lie in none of the holes. */
   static List<KeyRange> without(KeyRange range, List<KeyRange> holes) {
     List<KeyRange> parts = range.isEmpty() ? List.of() : List.of(range);

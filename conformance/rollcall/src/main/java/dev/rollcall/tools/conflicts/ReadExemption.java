@@ -1,14 +1,17 @@
 package dev.rollcall.tools.conflicts;
 
+import dev.rollcall.DamagedValueException;
 import dev.rollcall.NodeId;
 import dev.rollcall.migration.QueueVisit;
 import dev.rollcall.migration.QueueVisit.Purpose;
+import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.schema.ActorKeys;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.StoredKey;
 import dev.rollcall.protocol.schema.Suspicion;
+import dev.rollcall.runtime.detect.FailureDetection;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
@@ -19,7 +22,7 @@ import java.util.function.Supplier;
 /**
  * The cases in which a transaction may commit although one of its snapshot reads has no read conflict. Each has the
  * reason why a concurrent write is harmless, and a condition that checks the premises of that reason on the step. A key
- * alone is never a condition: most of these keys need a conflict in other steps.
+ * alone is a condition only if it is advice: most of the other keys need a conflict in other steps.
  */
 enum ReadExemption {
   /**
@@ -28,7 +31,7 @@ enum ReadExemption {
    */
   STALE_VOTES {
     @Override
-    boolean holds(KeyRange read, Commit commit) {
+    boolean holds(KeyRange read, CallSite reader, Commit commit) {
       if (!isKeyIn(commit.keys.heartbeats(), read)) {
         return false;
       }
@@ -46,11 +49,18 @@ enum ReadExemption {
    */
   NOT_PRIMARY {
     @Override
-    boolean holds(KeyRange read, Commit commit) {
+    boolean holds(KeyRange read, CallSite reader, Commit commit) {
       return read.equals(KeyRange.single(commit.keys.primary())) && !commit.transaction.overwrites(read)
-          && commit.valueOf(read).filter(value -> PrimaryRecord.decode(read.begin(), value).isHeldBy(commit.self))
-              .isEmpty()
+          && commit.valueOf(read).filter(value -> isHeldBySelf(value, commit)).isEmpty()
           && commit.transaction.hasConflict(KeyRange.single(commit.keys.receipt(commit.self)));
+    }
+
+    private boolean isHeldBySelf(Bytes primary, Commit commit) {
+      try {
+        return PrimaryRecord.decode(commit.keys.primary(), primary).isHeldBy(commit.self);
+      } catch (DamagedValueException e) {
+        return false; // A damaged record names no node, and its repair leaves the role vacant.
+      }
     }
   },
 
@@ -60,7 +70,7 @@ enum ReadExemption {
    */
   EXPIRED_EVENTS {
     @Override
-    boolean holds(KeyRange read, Commit commit) {
+    boolean holds(KeyRange read, CallSite reader, Commit commit) {
       KeyRange journal = commit.keys.journalRange();
       if (!isWithin(journal, read)) {
         return false;
@@ -78,7 +88,7 @@ enum ReadExemption {
    */
   RESERVED_CAPACITY {
     @Override
-    boolean holds(KeyRange read, Commit commit) {
+    boolean holds(KeyRange read, CallSite reader, Commit commit) {
       if (commit.keys.actors().areOfElections() || !isKeyIn(commit.keys.actors().hosts(), read)) {
         return false;
       }
@@ -87,9 +97,22 @@ enum ReadExemption {
       Bytes arrived = commit.keys.actors().arrived(StoredKey.of(commit.keys, load).orElseThrow().node());
       long added = Math.max(1, Math.min(commit.transaction.addedTo(arrived), commit.transaction.addedTo(load)));
       return commit.transaction.writeConflicts().stream().filter(key -> key.startsWith(load))
-          .map(key -> key.bigEndianLong(load.length()))
+          .map(key -> key.bigEndianLong(load.length())).filter(bound -> bound >= added)
           .anyMatch(bound -> commit.transaction.hasConflict(new KeyRange(
               load.concat(Bytes.bigEndian(bound - added + 1)), load.concat(Bytes.bigEndian(Long.MAX_VALUE)))));
+    }
+  },
+
+  /**
+   * The failure detector read the key in a poll, and then casts a vote in the same transaction to save a round trip. A
+   * poll only decides whether a vote is tried, as it would in a transaction of its own. The action's guards make their
+   * own reads, to which this exemption does not apply.
+   */
+  POLL_BEFORE_VOTE {
+    @Override
+    boolean holds(KeyRange read, CallSite reader, Commit commit) {
+      return commit.transaction.overwritesOnly(List.of(commit.keys.suspicions(), commit.keys.journalRange()))
+          && reader.isIn(FailureDetection.class) && !reader.isIn(ProtocolAction.class);
     }
   },
 
@@ -100,7 +123,7 @@ enum ReadExemption {
    */
   LATER_WAITERS {
     @Override
-    boolean holds(KeyRange read, Commit commit) {
+    boolean holds(KeyRange read, CallSite reader, Commit commit) {
       ActorKeys keys = commit.keys.actors();
       LoggedTransaction transaction = commit.transaction;
       return commit.visits.stream().filter(visit -> isWithin(keys.waiters(visit.name()), read))
@@ -112,33 +135,49 @@ enum ReadExemption {
   },
 
   /**
-   * The key was read only to choose the next waiter, which affects fairness but not safety. To confirm that, the
-   * actions that took effect are run again without the queue. They must not read the key.
+   * The key was read only to choose the next waiter, or to find waiters that have ended. That affects fairness but not
+   * safety. To confirm it, no other part of the transaction may depend on the key.
    */
   QUEUE_ADVICE {
     @Override
-    boolean holds(KeyRange read, Commit commit) {
-      return !commit.visits.isEmpty() && !isWithin(commit.keys.actors().waiters(), read)
-          && commit.readWithoutQueues.get().stream().noneMatch(needed -> KeyRanges.overlap(needed, read));
+    boolean holds(KeyRange read, CallSite reader, Commit commit) {
+      ActorKeys keys = commit.keys.elections().actors();
+      return (commit.transaction.hasRead(keys.waiters()) || commit.transaction.hasRead(keys.wakeups()))
+          && !isWithin(keys.waiters(), read) && !KeyRanges.overlap(commit.readWithoutQueues.get(), read);
+    }
+  },
+
+  /**
+   * The key is only advice; see {@link KeyUse}. That includes a wait queue, unless the visits to it are known, in which
+   * case {@link #LATER_WAITERS} also checks what its fairness needs.
+   */
+  ADVICE {
+    @Override
+    boolean holds(KeyRange read, CallSite reader, Commit commit) {
+      return KeyRanges.without(read, KeyUse.ADVICE.ranges(commit.keys)).isEmpty()
+          || (commit.visits.isEmpty() && KeyRanges.without(read, KeyUse.QUEUE.ranges(commit.keys)).isEmpty());
     }
   };
 
   /**
    * A transaction that commits.
    *
-   * @param visits its visits to the wait queues of locks and elections
-   * @param readWithoutQueues returns the read conflicts of the actions that took effect, if they ignore those queues
+   * @param visits its visits to the wait queues of locks and elections; empty if unknown, as in a whole member
+   * @param readWithoutQueues returns the keys on which the transaction depends, if it ignores those queues
    */
   record Commit(LoggedTransaction transaction, Keys keys, NodeId self, List<QueueVisit> visits,
       Supplier<List<KeyRange>> readWithoutQueues) {
 
-    private Optional<Bytes> valueOf(KeyRange key) {
+    Optional<Bytes> valueOf(KeyRange key) {
       return transaction.found(key).stream().findFirst().map(KeyValue::value);
     }
   }
 
-  /** @param read a key or range that the transaction has read, and on which it has no read conflict */
-  abstract boolean holds(KeyRange read, Commit commit);
+  /**
+   * @param read a key or range that the transaction has read, and on which it has no read conflict
+   * @param reader the code that has read it
+   */
+  abstract boolean holds(KeyRange read, CallSite reader, Commit commit);
 
   private static boolean isWithin(KeyRange outer, KeyRange inner) {
     return outer.contains(inner.begin()) && inner.end().compareTo(outer.end()) <= 0;

@@ -1,6 +1,7 @@
 /**
- * Checks that each step is atomic, as the specification assumes. Start with {@code ConflictRule}. {@code ReadExemption}
- * lists the reads that need no read conflict, and why. The rule also applies to groups of steps, and to steps that use
- * a cached read version.
+ * Checks what the specifications assume about transactions: that each step is atomic, and that only actions change the
+ * specified keys. {@code ConflictRule} checks the reads of single steps, of groups of steps, and of steps that use a
+ * cached read version. {@code MemberTransactions} checks the reads and writes of whole members. {@code ReadExemption}
+ * and {@code WriteExemption} list the exceptions, with their reasons.
  */
 package dev.rollcall.tools.conflicts;

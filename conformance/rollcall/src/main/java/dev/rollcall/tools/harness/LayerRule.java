@@ -9,8 +9,9 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
-import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.tools.conflicts.CallSite;
+import dev.rollcall.tools.conflicts.WriteTracker;
+import dev.rollcall.tools.conflicts.WriteTracker.Write;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -82,16 +83,17 @@ final class LayerRule {
     return new InterceptedStore(store, CheckedTransaction::new);
   }
 
-  private void check(String verb, KeyRange written) {
+  private void check(Write write) {
     if (current == null || current.violation != null) {
       return;
     }
+    KeyRange written = write.range();
     Map.Entry<Bytes, OwnedRange> next = ranges.lowerEntry(written.end());
     while (next != null && next.getValue().range.end().compareTo(written.begin()) > 0) {
       OwnedRange owned = next.getValue();
       if (owned.layer != current.layer) {
-        current.violation = new RuleViolation(NAME, current.action + " " + verb + " "
-            + Keys.describe(written.begin()) + ", but it is an action of " + name(current.layer)
+        current.violation = new RuleViolation(NAME, current.action + " " + write
+            + ", but it is an action of " + name(current.layer)
             + ", and the keys under " + Keys.describe(owned.range.begin()) + " belong to " + name(owned.layer)
             + ". The write is in " + new CallSite() + ". Move it to an action of that layer");
         return;
@@ -104,39 +106,14 @@ final class LayerRule {
     return layer.name().toLowerCase(Locale.ROOT);
   }
 
-  private final class CheckedTransaction extends ForwardingTransaction {
+  private final class CheckedTransaction extends WriteTracker {
     CheckedTransaction(Transaction delegate) {
       super(delegate);
     }
 
     @Override
-    public void set(Bytes key, Bytes value) {
-      check("sets", KeyRange.single(key));
-      super.set(key, value);
-    }
-
-    @Override
-    public void clear(Bytes key) {
-      check("clears", KeyRange.single(key));
-      super.clear(key);
-    }
-
-    @Override
-    public void clearRange(KeyRange range) {
-      check("clears a range from", range);
-      super.clearRange(range);
-    }
-
-    @Override
-    public void add(Bytes key, long delta) {
-      check("adds to", KeyRange.single(key));
-      super.add(key, delta);
-    }
-
-    @Override
-    public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
-      check("appends to", KeyRange.prefix(prefix));
-      super.setVersionstampedKey(prefix, suffix, value);
+    protected void onWrite(Write write) {
+      check(write);
     }
   }
 }

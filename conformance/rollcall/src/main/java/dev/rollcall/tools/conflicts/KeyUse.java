@@ -1,0 +1,69 @@
+package dev.rollcall.tools.conflicts;
+
+import dev.rollcall.protocol.schema.EntryKind;
+import dev.rollcall.protocol.schema.KeyKind;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
+import dev.rollcall.protocol.schema.Layer;
+import dev.rollcall.store.KeyRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** What depends on a kind of key. This decides who may write it, and whether a read of it needs a conflict. */
+enum KeyUse {
+  /** A specification describes the key, or it is a commit receipt. Only actions may write it. */
+  SPECIFIED(Kinds.NODE, Kinds.HEARTBEAT, Kinds.SUSPICION, Kinds.INCARNATION, Kinds.VIEW_NUMBER, Kinds.CHANGE,
+      Kinds.PRIMARY, Kinds.PLACEMENT, Kinds.PLACED, Kinds.ARRIVAL, Kinds.EPOCH_FLOOR, Kinds.RECEIPT),
+
+  /**
+   * {@code WaitQueue.tla} describes the key, so only a visit to the queue may write it. But it is only advice: the
+   * placement alone decides who holds a lock or election.
+   */
+  QUEUE(Kinds.WAITER, Kinds.WAKEUP),
+
+  /** No specification describes the key, but a step can be wrong if it relies on an outdated value. */
+  BOOKKEEPING(Kinds.FORMAT, Kinds.HOST, Kinds.JOURNAL),
+
+  /** The key decides only when a member tries a step, and with which target. The step's guards do not rely on it. */
+  ADVICE(Kinds.FAILURES, Kinds.EVICTION, Kinds.AVAILABILITY, Kinds.REQUIRED, Kinds.ARRIVED, Kinds.VACATED,
+      Kinds.VACANCIES, Kinds.GROUP_VACANCIES, Kinds.WOKEN);
+
+  @SuppressWarnings("ImmutableEnumChecker") // The set and its kinds are immutable.
+  private final Set<KeyKind> listed;
+
+  KeyUse(KeyKind... listed) {
+    this.listed = Set.of(listed);
+  }
+
+  /**
+   * Returns the use of a kind. A journaled entry is a variable of the specification, and need not be listed.
+   *
+   * @throws IllegalStateException if the kind is not listed
+   */
+  static KeyUse of(KeyKind kind) {
+    if (kind instanceof EntryKind<?> entry && entry.isJournaled()) {
+      return SPECIFIED;
+    }
+    for (KeyUse use : values()) {
+      if (use.listed.contains(kind)) {
+        return use;
+      }
+    }
+    throw new IllegalStateException("the keys of the kind \"" + kind + "\" cannot be checked: list the kind in "
+        + "KeyUse.java, which says whether only actions may write it, and whether it is only advice");
+  }
+
+  /** Returns the ranges of all keys with this use. */
+  List<KeyRange> ranges(Keys keys) {
+    List<KeyRange> ranges = new ArrayList<>();
+    for (KeyKind kind : Kinds.all()) {
+      for (Layer layer : Layer.values()) {
+        if (kind.isIn(layer) && of(kind) == this) {
+          ranges.add(keys.range(kind, layer));
+        }
+      }
+    }
+    return ranges;
+  }
+}
