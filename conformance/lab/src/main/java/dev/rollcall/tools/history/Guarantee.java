@@ -197,6 +197,15 @@ public enum Guarantee {
   LEADS_AS_STORED(Kind.CHECK),
   SERVICES_DO_NOT_OVERLAP(Kind.CHECK),
 
+  // What the specifications assume
+
+  /** Only an action changes a key that a specification describes, or a commit receipt. */
+  ONLY_ACTIONS_WRITE(Kind.CHECK),
+  /** A transaction that writes has a read conflict on each key that it has read. */
+  READS_HAVE_CONFLICTS(Kind.CHECK),
+  /** A member's lease begins no later than the one that its commits have earned. */
+  LEASE_IS_EARNED(Kind.CHECK),
+
   // Further checks of random runs
 
   /** A lock has at most one valid holder, and at most one unclosed holder at each member. */

@@ -34,6 +34,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * One process's connection to the shared store, which injects latency and faults within the contract of {@link Store}.
@@ -114,7 +115,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     Transaction transaction = opener.get();
     receive(deadline);
     return delayed != null || faults.any() || fleet.tracksWatches()
-        ? new FaultyTransaction(transaction, deadline) : transaction;
+        ? faults.intercepted(new FaultyTransaction(transaction, deadline)) : transaction;
   }
 
   /** Returns the current latency to the store. A commit that a fault has already delayed gets no further latency. */
@@ -389,11 +390,22 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     /** The fault that waits for particular commits, or null. */
     private TargetedFault targeted;
     private int targetedLeft;
+    /** Wraps each new transaction, or is null. */
+    private UnaryOperator<Transaction> interceptor;
 
     /** Returns whether any fault is active, in which case each store call must be intercepted. */
     public boolean any() {
       return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || timingOut != null
-          || throwing != null || targeted != null;
+          || throwing != null || targeted != null || interceptor != null;
+    }
+
+    /** Lets a scenario inject faults of its own, by wrapping each transaction that begins from now on. */
+    public void intercept(UnaryOperator<Transaction> wrapper) {
+      interceptor = wrapper;
+    }
+
+    private Transaction intercepted(Transaction transaction) {
+      return interceptor == null ? transaction : interceptor.apply(transaction);
     }
 
     /** Delays each store call by a random time up to {@code latency}. Zero disables the delay. */
@@ -439,6 +451,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       timingOut = null;
       throwing = null;
       targeted = null;
+      interceptor = null;
     }
   }
 }

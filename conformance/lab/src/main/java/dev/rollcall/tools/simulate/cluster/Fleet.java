@@ -12,6 +12,7 @@ import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.text.Durations;
+import dev.rollcall.tools.conflicts.MemberTransactions;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
 import java.time.Duration;
@@ -63,6 +64,7 @@ public final class Fleet {
   private Optional<Duration> journalRetention = Optional.empty();
   private BiFunction<NodeId, Duration, MemberBuild> builds = (node, time) -> MemberActions.STANDARD;
   private Optional<FleetApplications> applications = Optional.empty();
+  private Optional<MemberTransactions> transactionRules = Optional.empty();
   private Latency latency = Latency.NONE;
   private boolean hostsActorsEverywhere;
   private boolean tracksWatches;
@@ -281,6 +283,16 @@ public final class Fleet {
   /** Returns the store that members use, including any wrapper. */
   Store wrappedStore() {
     return wrappedStore;
+  }
+
+  /** Checks each transaction of the processes started from now on; see {@link MemberTransactions}. */
+  public void checkTransactions() {
+    transactionRules = Optional.of(new MemberTransactions(keys, why -> violated(Guarantee.ONLY_ACTIONS_WRITE, why),
+        why -> violated(Guarantee.READS_HAVE_CONFLICTS, why)));
+  }
+
+  Optional<MemberTransactions> transactionRules() {
+    return transactionRules;
   }
 
   Listener listener() {

@@ -4,6 +4,7 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.runtime.RunningMember.Assembly;
+import dev.rollcall.store.Store;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,6 +14,11 @@ import java.util.function.Supplier;
 @FunctionalInterface
 public interface MemberBuild {
   Started start(Assembly assembly);
+
+  /** Returns the store for its members and observers, given a process's connection. A variant may decorate that. */
+  default Store connect(Store connection) {
+    return connection;
+  }
 
   /** Returns the membership actions that its members take. */
   default Protocol protocol() {
@@ -36,6 +42,11 @@ public interface MemberBuild {
       @Override
       public Started start(Assembly assembly) {
         return build.start(assembly);
+      }
+
+      @Override
+      public Store connect(Store connection) {
+        return build.connect(connection);
       }
     }
     return new Specified(this, protocol(), isCurrent(), LivenessSpec.fairSteps(specDir));

@@ -32,8 +32,8 @@ public final class SimulatedObserver {
     this.process = process;
     MachineClock clock = process.member().clock();
     // Lookups run inline, because a caller waits for a background lookup in real time.
-    this.observer = new RunningObserver(process.store(), fleet.keys(), MembershipListener.SILENT, platform.supervisor(),
-        process.newLoop(() -> {}), Runnable::run, clock::nanos, clock, platform.random());
+    this.observer = new RunningObserver(process.checkedStore(), fleet.keys(), MembershipListener.SILENT,
+        platform.supervisor(), process.newLoop(() -> {}), Runnable::run, clock::nanos, clock, platform.random());
     process.inBackground(() -> {
       observer.start(() -> {});
       route();

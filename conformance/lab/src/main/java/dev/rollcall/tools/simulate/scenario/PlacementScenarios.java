@@ -8,6 +8,7 @@ import static dev.rollcall.tools.history.Guarantee.SIZE_CHANGES_NOTHING;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
+import dev.rollcall.ClusterObserver;
 import dev.rollcall.Complaint;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MembershipConfig;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +43,24 @@ final class PlacementScenarios extends ClusterScript {
   private static final int MANY = 520;
   /** The longest time between two rounds of rebalancing. */
   private static final Duration REBALANCING_ROUND = LEASE.multipliedBy(6);
+
+  @Checks(ACTORS_FAIL_OVER)
+  void an_observer_locates_an_actor_before_and_after_its_failover() {
+    ScriptedMember n1 = member();
+    ScriptedMember n2 = member();
+    ClusterObserver observer = n1.openObserver();
+    Supplier<Optional<NodeId>> host = () -> observer.locate(ActorId.of("x")).map(found -> found.host().node());
+    n2.take("x");
+    // A lookup may block, so it cannot be part of a condition.
+    Optional<NodeId> before = host.get();
+    expect(equal("the located host", () -> before, Optional.of(n2.node())));
+
+    n2.crash();
+    await(n1.works("x"), RECOVERY);
+
+    Optional<NodeId> after = host.get();
+    expect(equal("the located host", () -> after, Optional.of(n1.node())));
+  }
 
   @Checks(ACTORS_FAIL_OVER)
   void the_actor_of_a_crashed_process_moves_although_its_node_has_rejoined() {

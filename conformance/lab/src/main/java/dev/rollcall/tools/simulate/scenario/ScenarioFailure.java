@@ -28,6 +28,11 @@ public record ScenarioFailure(Duration at, Optional<Guarantee> violated, String 
         "the deadline passes" + awaited.describeActuals());
   }
 
+  /** A generated case would test nothing, because the members never got into its situation. */
+  static ScenarioFailure missedSituation(Duration at, String situation, String remedy) {
+    return new ScenarioFailure(at, Optional.empty(), "A case was not reached", situation, remedy);
+  }
+
   static ScenarioFailure tooEarly(Duration at, Condition awaited, Duration earliest) {
     return new ScenarioFailure(at, Optional.empty(), "A reaction came too early",
         '"' + awaited.text() + "\" held at " + VirtualTime.seconds(at) + " s, but must not hold before "

@@ -121,6 +121,7 @@ public final class Simulation {
       fleet.network().disableProbes();
     }
     this.invariants = new FleetInvariants(fleet);
+    fleet.checkTransactions();
     DecisionChecks.watch(fleet);
     FairnessCheck.watch(fleet, build.fairSteps());
     fleet.afterEachRun(this::runDoctor);

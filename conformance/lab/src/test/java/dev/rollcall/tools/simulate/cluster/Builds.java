@@ -17,6 +17,10 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.RunningMember.Assembly;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
@@ -42,6 +46,26 @@ public final class Builds {
       NodeContext given = assembly.context();
       NodeContext context = with(given, "config", change.apply(given.config()));
       return MemberActions.STANDARD.start(with(assembly, "context", context));
+    };
+  }
+
+  /** Returns a build whose members and observers decorate each of their transactions. */
+  public static MemberBuild withTransactions(UnaryOperator<Transaction> decorator) {
+    return new MemberBuild() {
+      @Override
+      public Started start(Assembly assembly) {
+        return MemberActions.STANDARD.start(assembly);
+      }
+
+      @Override
+      public Store connect(Store connection) {
+        return new ForwardingStore(connection) {
+          @Override
+          protected Transaction wrap(Transaction transaction) {
+            return decorator.apply(transaction);
+          }
+        };
+      }
     };
   }
 

@@ -1,0 +1,176 @@
+package dev.rollcall.tools.simulate.scenario;
+
+import dev.rollcall.protocol.ProtocolAction;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.tools.conflicts.WriteTracker;
+import dev.rollcall.tools.history.CommittedLease;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Keeps one step of a member, the subject, under way while its lease expires. Not thread-safe.
+ *
+ * <p>A member decides by itself when to take a step. So from its first attempt on, the step and the subject's
+ * heartbeats get conflicts, until the lease is about to expire. The next attempt is delayed. Meanwhile the other
+ * members can commit only their heartbeats and their votes against the subject, so none of them takes the step instead.
+ */
+final class StepDelay {
+  /** Longer than the pause between two attempts, but short enough for a held commit not to time out. */
+  static final Duration LAST_PART_OF_LEASE = Duration.ofMillis(1250);
+  private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+  private final ProtocolAction action;
+  private final Kind kind;
+  private final ScriptedMember subject;
+  private final Keys keys;
+  private final CompletableFuture<Void> release = new CompletableFuture<>();
+  private Phase phase = Phase.AWAITS_STEP;
+
+  /** What happens to the step's commit. */
+  enum Kind {
+    HELD("is held"),
+    UNKNOWN_APPLIED("is applied with an unknown outcome"),
+    UNKNOWN_NOT_APPLIED("is lost with an unknown outcome");
+
+    private final String text;
+
+    Kind(String text) {
+      this.text = text;
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
+  private enum Phase { AWAITS_STEP, LEASE_AGES, DELAYED }
+
+  StepDelay(ProtocolAction action, Kind kind, ScriptedMember subject, List<ScriptedMember> others) {
+    this.action = action;
+    this.kind = kind;
+    this.subject = subject;
+    this.keys = subject.run().fleet().keys();
+    subject.machine().storeFaults().intercept(OfSubject::new);
+    for (ScriptedMember other : others) {
+      other.machine().storeFaults().intercept(transaction -> new OfOther(transaction, other));
+    }
+  }
+
+  /** Lets the subject's lease age from now on, even before it attempts the step. */
+  void withholdHeartbeats() {
+    if (phase == Phase.AWAITS_STEP) {
+      phase = Phase.LEASE_AGES;
+      subject.run().log("* the heartbeats of " + subject + " and its " + action.name() + " get conflicts");
+    }
+  }
+
+  /** Returns whether the subject's lease is about to expire. That includes a process that has yet to join. */
+  boolean isLeaseEnding() {
+    CommittedLease lease = subject.process().lease();
+    return lease.incarnation() == 0 || (lease.isValid() && !lease.isValidAfter(LAST_PART_OF_LEASE));
+  }
+
+  boolean hasBegun() {
+    return phase == Phase.DELAYED;
+  }
+
+  /** Lets the held commit go on, or lets the subject resolve its outcome. The other members stay restricted. */
+  void end() {
+    subject.heal();
+    release.complete(null);
+  }
+
+  private boolean touches(WriteTracker.Write write, KeyRange range) {
+    return range.contains(write.range().begin());
+  }
+
+  private KeyRange heartbeatOf(ScriptedMember member) {
+    return KeyRange.single(keys.heartbeat(member.node()));
+  }
+
+  private final class OfSubject extends WriteTracker {
+    private boolean isOfAction;
+    private boolean isHeartbeat;
+
+    OfSubject(Transaction transaction) {
+      super(transaction);
+    }
+
+    @Override
+    protected void before(Operation operation) {
+      if (!isOfAction && (operation == Operation.WRITE || operation == Operation.READ)) {
+        isOfAction = classOfCurrentEffect().filter(type -> type.isInstance(action)).isPresent();
+      }
+    }
+
+    private Optional<Class<?>> classOfCurrentEffect() {
+      return WALKER.walk(frames -> frames.filter(frame -> frame.getMethodName().equals("effect")).findFirst())
+          .map(StackWalker.StackFrame::getDeclaringClass);
+    }
+
+    @Override
+    protected void onWrite(Write write) {
+      isHeartbeat |= touches(write, heartbeatOf(subject));
+    }
+
+    @Override
+    public CommitOutcome tryCommit() {
+      if (hasBegun()) {
+        return super.tryCommit();
+      } else if (isOfAction && isLeaseEnding()) {
+        return kind == Kind.HELD ? hold() : loseReply();
+      } else if (isOfAction && hasWrites()) {
+        withholdHeartbeats();
+        return CommitOutcome.Conflict.INSTANCE;
+      }
+      return isHeartbeat && phase == Phase.LEASE_AGES ? CommitOutcome.Conflict.INSTANCE : super.tryCommit();
+    }
+
+    private CommitOutcome hold() {
+      begin();
+      subject.threads().join(release);
+      return super.tryCommit();
+    }
+
+    private CommitOutcome loseReply() {
+      if (kind == Kind.UNKNOWN_APPLIED && super.tryCommit() instanceof CommitOutcome.Conflict conflict) {
+        return conflict;
+      }
+      begin();
+      subject.cut();
+      return CommitOutcome.Unknown.INSTANCE;
+    }
+
+    private void begin() {
+      phase = Phase.DELAYED;
+      subject.run().log("* the commit of " + action.name() + " at " + subject + " " + kind);
+    }
+  }
+
+  private final class OfOther extends WriteTracker {
+    private final ScriptedMember other;
+    private boolean isAllowed;
+
+    OfOther(Transaction transaction, ScriptedMember other) {
+      super(transaction);
+      this.other = other;
+    }
+
+    @Override
+    protected void onWrite(Write write) {
+      isAllowed |= write.call() == Call.SET
+          && (touches(write, heartbeatOf(other)) || touches(write, keys.suspicions(subject.node())));
+    }
+
+    @Override
+    public CommitOutcome tryCommit() {
+      return isAllowed || !hasWrites() ? super.tryCommit() : CommitOutcome.Conflict.INSTANCE;
+    }
+  }
+}
