@@ -2,14 +2,15 @@ package dev.rollcall.tools.simulate.scenario;
 
 import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.tools.conflicts.WriteTracker;
 import dev.rollcall.tools.history.CommittedLease;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -102,20 +103,21 @@ final class StepDelay {
       super(transaction);
     }
 
+    /** An action that writes nothing is recognized by a read. Polls make only snapshot reads, and are skipped. */
     @Override
-    protected void before(Operation operation) {
-      if (!isOfAction && (operation == Operation.WRITE || operation == Operation.READ)) {
-        isOfAction = classOfCurrentEffect().filter(type -> type.isInstance(action)).isPresent();
-      }
+    protected Bytes get(ReadView view, Bytes key) {
+      isOfAction = isOfAction || (view == delegate && isInEffectOfAction());
+      return super.get(view, key);
     }
 
-    private Optional<Class<?>> classOfCurrentEffect() {
-      return WALKER.walk(frames -> frames.filter(frame -> frame.getMethodName().equals("effect")).findFirst())
-          .map(StackWalker.StackFrame::getDeclaringClass);
+    private boolean isInEffectOfAction() {
+      return WALKER.walk(frames -> frames
+          .anyMatch(frame -> frame.getDeclaringClass().isInstance(action) && frame.getMethodName().equals("effect")));
     }
 
     @Override
     protected void onWrite(Write write) {
+      isOfAction = isOfAction || isInEffectOfAction();
       isHeartbeat |= touches(write, heartbeatOf(subject));
     }
 
