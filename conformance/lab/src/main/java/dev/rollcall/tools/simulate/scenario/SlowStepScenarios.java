@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class SlowStepScenarios extends ClusterScript {
   /** Members must poll, retry and clean up within {@link StepDelay#LAST_PART_OF_LEASE}. */
-  private static final MemberSettings EAGER =
+  static final MemberSettings EAGER =
       ScenarioRun.SETTINGS.withPollInterval(Duration.ofMillis(750)).withForgetAfter(Duration.ofSeconds(1));
 
   private final List<ScriptedMember> all = new ArrayList<>();
@@ -57,8 +57,10 @@ final class SlowStepScenarios extends ClusterScript {
       case "NodeRecover", "TakeOver" -> false;
       // Its commit earns the first lease. Until that is applied, there is no node to vote against.
       case "NodeJoin" -> kind == Kind.UNKNOWN_APPLIED;
+      // These renew the lease, so a reply that is held until a vote has timed out, and the outcome is unknown.
+      case "NodeJoinComplete", "SendHeartbeat" -> kind != Kind.REPLY_HELD;
       // Once it is applied, there is no node to vote against.
-      case "NodeLeaveComplete" -> kind != Kind.UNKNOWN_APPLIED;
+      case "NodeLeaveComplete" -> kind == Kind.HELD || kind == Kind.UNKNOWN_NOT_APPLIED;
       // It writes nothing, so its outcome is always known.
       case "SyncViews" -> kind == Kind.HELD;
       default -> true;
@@ -108,8 +110,7 @@ final class SlowStepScenarios extends ClusterScript {
       case "PrimaryStepDown" -> partition(List.of(n1), List.of(n2, n3));
       case "SyncViews" -> {
         // It cannot get a conflict, so its cause must wait instead.
-        delay.withholdHeartbeats();
-        await(new Condition("the lease of " + subject + " is about to expire", delay::isLeaseEnding), LEASE);
+        delay.awaitEndOfLease();
         joinAndLeave(1);
       }
       default -> {

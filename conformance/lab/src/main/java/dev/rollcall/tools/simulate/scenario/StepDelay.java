@@ -1,6 +1,6 @@
 package dev.rollcall.tools.simulate.scenario;
 
-import dev.rollcall.protocol.ProtocolAction;
+import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
@@ -25,7 +25,7 @@ final class StepDelay {
   static final Duration LAST_PART_OF_LEASE = Duration.ofMillis(1250);
   private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-  private final ProtocolAction action;
+  private final GuardedAction<?> action;
   private final Kind kind;
   private final ScriptedMember subject;
   private final Keys keys;
@@ -35,6 +35,7 @@ final class StepDelay {
   /** What happens to the step's commit. */
   enum Kind {
     HELD("is held"),
+    REPLY_HELD("is applied, but its reply is held"),
     UNKNOWN_APPLIED("is applied with an unknown outcome"),
     UNKNOWN_NOT_APPLIED("is lost with an unknown outcome");
 
@@ -52,7 +53,7 @@ final class StepDelay {
 
   private enum Phase { AWAITS_STEP, LEASE_AGES, DELAYED }
 
-  StepDelay(ProtocolAction action, Kind kind, ScriptedMember subject, List<ScriptedMember> others) {
+  StepDelay(GuardedAction<?> action, Kind kind, ScriptedMember subject, List<ScriptedMember> others) {
     this.action = action;
     this.kind = kind;
     this.subject = subject;
@@ -63,16 +64,22 @@ final class StepDelay {
     }
   }
 
-  /** Lets the subject's lease age from now on, even before it attempts the step. */
-  void withholdHeartbeats() {
+  private void withholdHeartbeats() {
     if (phase == Phase.AWAITS_STEP) {
       phase = Phase.LEASE_AGES;
       subject.run().log("* the heartbeats of " + subject + " and its " + action.name() + " get conflicts");
     }
   }
 
+  /** Lets the subject's lease age, and returns when it is about to expire. For a step that the script causes. */
+  void awaitEndOfLease() {
+    withholdHeartbeats();
+    subject.run().await(new Condition("the lease of " + subject + " is about to expire", this::isLeaseEnding),
+        Script.LEASE);
+  }
+
   /** Returns whether the subject's lease is about to expire. That includes a process that has yet to join. */
-  boolean isLeaseEnding() {
+  private boolean isLeaseEnding() {
     CommittedLease lease = subject.process().lease();
     return lease.incarnation() == 0 || (lease.isValid() && !lease.isValidAfter(LAST_PART_OF_LEASE));
   }
@@ -81,7 +88,7 @@ final class StepDelay {
     return phase == Phase.DELAYED;
   }
 
-  /** Lets the held commit go on, or lets the subject resolve its outcome. The other members stay restricted. */
+  /** Lets the held commit or reply go on, or lets the subject resolve its outcome. The others stay restricted. */
   void end() {
     subject.heal();
     release.complete(null);
@@ -123,35 +130,30 @@ final class StepDelay {
 
     @Override
     public CommitOutcome tryCommit() {
-      if (hasBegun()) {
-        return super.tryCommit();
-      } else if (isOfAction && isLeaseEnding()) {
-        return kind == Kind.HELD ? hold() : loseReply();
-      } else if (isOfAction && hasWrites()) {
+      boolean isAwaited = isOfAction && !hasBegun();
+      if (isAwaited && isLeaseEnding()) {
+        return delayCommit();
+      } else if (isAwaited && hasWrites()) {
         withholdHeartbeats();
         return CommitOutcome.Conflict.INSTANCE;
       }
-      return isHeartbeat && phase == Phase.LEASE_AGES ? CommitOutcome.Conflict.INSTANCE : super.tryCommit();
+      return isHeartbeat && phase != Phase.AWAITS_STEP ? CommitOutcome.Conflict.INSTANCE : super.tryCommit();
     }
 
-    private CommitOutcome hold() {
-      begin();
-      subject.threads().join(release);
-      return super.tryCommit();
-    }
-
-    private CommitOutcome loseReply() {
-      if (kind == Kind.UNKNOWN_APPLIED && super.tryCommit() instanceof CommitOutcome.Conflict conflict) {
-        return conflict;
+    private CommitOutcome delayCommit() {
+      boolean isAppliedFirst = kind == Kind.REPLY_HELD || kind == Kind.UNKNOWN_APPLIED;
+      CommitOutcome outcome = isAppliedFirst ? super.tryCommit() : null;
+      if (outcome instanceof CommitOutcome.Conflict) {
+        return outcome; // The next attempt is delayed instead.
       }
-      begin();
-      subject.cut();
-      return CommitOutcome.Unknown.INSTANCE;
-    }
-
-    private void begin() {
       phase = Phase.DELAYED;
       subject.run().log("* the commit of " + action.name() + " at " + subject + " " + kind);
+      if (kind == Kind.UNKNOWN_APPLIED || kind == Kind.UNKNOWN_NOT_APPLIED) {
+        subject.cut();
+        return CommitOutcome.Unknown.INSTANCE;
+      }
+      subject.threads().join(release);
+      return isAppliedFirst ? outcome : super.tryCommit();
     }
   }
 
