@@ -76,6 +76,8 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
   private record TargetedFault(InjectedFault fault, Bytes key, BooleanSupplier when) {}
 
+  private record Unreadable(List<KeyRange> ranges, boolean hangs) {}
+
   FaultyStore(Fleet fleet, FleetMember member, SplittableRandom random) {
     this.fleet = fleet;
     this.member = member;
@@ -311,15 +313,41 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       return result;
     }
 
+    private void failIfUnreadable(Consumer<ReadSet> reads) {
+      Unreadable unreadable = faults.unreadable;
+      if (unreadable == null) {
+        return;
+      }
+      reads.accept(new ReadSet() {
+        @Override
+        public void key(Bytes key) {
+          range(KeyRange.single(key), 1);
+        }
+
+        @Override
+        public void range(KeyRange range, int limit) {
+          if (unreadable.ranges.stream()
+              .anyMatch(down -> range.contains(down.begin()) || down.contains(range.begin()))) {
+            if (unreadable.hangs && deadline > nanos()) {
+              fleet.time().sleep(deadline - nanos());
+            }
+            throw StoreUnavailableException.withoutStackTrace("no server answered a read of " + member.node());
+          }
+        }
+      });
+    }
+
     @Override
     protected Bytes get(ReadView view, Bytes key) {
       call(deadline);
+      failIfUnreadable(reads -> reads.key(key));
       return received(view.get(key));
     }
 
     @Override
     protected List<Bytes> getAll(ReadView view, List<Bytes> keys) {
       call(deadline);
+      failIfUnreadable(reads -> keys.forEach(reads::key));
       return received(view.getAll(keys));
     }
 
@@ -329,12 +357,14 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       if (faults.timingOut != null && faults.timingOut.contains(range.begin())) {
         throw StoreUnavailableException.withoutStackTrace("a read of " + member.node() + " timed out");
       }
+      failIfUnreadable(reads -> reads.range(range));
       return received(view.getRange(range, limit, reverse));
     }
 
     @Override
     protected void prefetch(ReadView view, Consumer<ReadSet> reads) {
       call(deadline);
+      failIfUnreadable(reads);
       view.prefetch(reads);
       receive(deadline);
       mayThrow(ThrowPoint.IN_READ);
@@ -387,6 +417,8 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     private Throwing throwing;
     /** Where range reads time out, or null. */
     private KeyRange timingOut;
+    /** The keys whose storage server is down, or null. */
+    private Unreadable unreadable;
     /** The fault that waits for particular commits, or null. */
     private TargetedFault targeted;
     private int targetedLeft;
@@ -396,7 +428,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     /** Returns whether any fault is active, in which case each store call must be intercepted. */
     public boolean any() {
       return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || timingOut != null
-          || throwing != null || targeted != null || interceptor != null;
+          || throwing != null || targeted != null || unreadable != null || interceptor != null;
     }
 
     /** Lets a scenario inject faults of its own, by wrapping each transaction that begins from now on. */
@@ -420,6 +452,11 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     /** Makes each range read time out if it begins in this range. */
     public void timeOutReadsOf(KeyRange range) {
       timingOut = range;
+    }
+
+    /** Fails each read and prefetch of these keys: at the transaction's timeout if it hangs, and otherwise at once. */
+    public void makeUnreadable(List<KeyRange> ranges, boolean hangs) {
+      unreadable = new Unreadable(List.copyOf(ranges), hangs);
     }
 
     /** Pauses the process just before its n-th store call from now. */
@@ -449,6 +486,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       readVersion = Duration.ZERO;
       callsUntilPause = 0;
       timingOut = null;
+      unreadable = null;
       throwing = null;
       targeted = null;
       interceptor = null;

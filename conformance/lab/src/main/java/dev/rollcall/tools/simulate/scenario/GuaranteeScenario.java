@@ -20,7 +20,7 @@ public final class GuaranteeScenario {
   private static final List<Supplier<Script>> OF_UPPER_LAYERS = List.of(PlacementScenarios::new,
       HandoverScenarios::new, CallbackScenarios::new, LeaseScenarios::new, RequestScenarios::new, LockScenarios::new,
       LifecycleScenarios::new, InterferenceScenarios::new, DispatchScenarios::new,
-      ThrowingStoreScenarios.OfWork::new, CleanupScenarios.OfWork::new);
+      ThrowingStoreScenarios.OfWork::new, CleanupScenarios.OfWork::new, UnreadableKeyScenarios::new);
 
   private final Supplier<Script> script;
   private final Method method;
