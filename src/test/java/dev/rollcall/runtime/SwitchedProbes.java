@@ -17,6 +17,7 @@ public final class SwitchedProbes implements PeerProbes {
   private volatile long incarnation;
   private volatile boolean closed;
   private volatile boolean failsToBecome;
+  private volatile Runnable afterBecome = () -> {};
   /** The peers exempt from {@link #holdAnswers}; null if no probe results are withheld. */
   private volatile Set<NodeId> held;
 
@@ -61,6 +62,11 @@ public final class SwitchedProbes implements PeerProbes {
     failsToBecome = true;
   }
 
+  /** Sets a hook that runs in each call of {@link #become}, after the incarnation has been set. */
+  public void afterBecome(Runnable hook) {
+    afterBecome = hook;
+  }
+
   /** Returns the incarnation with which the member answers probes. */
   public long incarnation() {
     return incarnation;
@@ -86,6 +92,7 @@ public final class SwitchedProbes implements PeerProbes {
       throw new IllegalStateException("thrown by the test");
     }
     this.incarnation = incarnation;
+    afterBecome.run();
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.Backoff;
 import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
@@ -32,6 +33,9 @@ public final class ProbeTask extends MemberTask {
   private final PeerProbes probes;
   private final ProbedReachability reachability;
   private final PollReads reads;
+  /** The time of the next call of {@link PeerProbes#become}; unset once the probes have accepted the incarnation. */
+  private final Deadline nextBecome = clock.deadline();
+  private final Backoff becomePauses = clock.backoff(settings.pollInterval());
   private long incarnation;
   private boolean probesAll;
   private long viewOfActive = -1;
@@ -56,11 +60,33 @@ public final class ProbeTask extends MemberTask {
       return Deadline.NEVER;
     }
     if (member.process().incarnation() != incarnation) {
-      // Notify the probes first, so that the next run tries again if they throw.
-      probes.become(member.process().incarnation());
       incarnation = member.process().incarnation();
+      becomePauses.reset();
+      nextBecome.now();
       deadline.now();
     }
+    if (nextBecome.isDue()) {
+      become();
+    }
+    return Math.min(updatePeers(), nextBecome.left());
+  }
+
+  /** A failure must not stop the probing, because a candidate for primary needs the answers of its peers. */
+  private void become() {
+    try {
+      probes.become(incarnation);
+      nextBecome.off();
+      // The probes may have refused the peers until now.
+      deadline.now();
+    } catch (Throwable e) {
+      member.supervisor.outOfMemory.note(e);
+      nextBecome.in(becomePauses.next());
+      member.failures.error("step failed", "; will retry", e);
+    }
+  }
+
+  /** Sets the peers to probe if that is due, and returns the nanoseconds until the next update. */
+  private long updatePeers() {
     if (incarnation == 0) {
       probe(Map.of());
       return Deadline.NEVER;

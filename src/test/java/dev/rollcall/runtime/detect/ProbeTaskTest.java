@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.RecordingLogger;
 import dev.rollcall.runtime.SwitchedProbes;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
@@ -16,7 +18,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +77,60 @@ class ProbeTaskTest {
     ManualMember.join(alone);
     alone.advance(POLL.multipliedBy(2));
     assertThat(failing.incarnation()).isPositive().isEqualTo(alone.driver().process().incarnation());
+  }
+
+  @Test
+  void a_member_probes_its_peers_while_setting_the_incarnation_keeps_throwing_and_logs_that_once() {
+    SwitchedProbes failing = new SwitchedProbes();
+    AtomicInteger attempts = new AtomicInteger();
+    failing.afterBecome(() -> {
+      attempts.incrementAndGet();
+      throw new IllegalThreadStateException("thrown by the test");
+    });
+    RecordingLogger log = new RecordingLogger();
+    ManualMember n9 =
+        new ManualMember("n9", store, log, all -> Environments.withCode(all, code -> code.withProbes(failing)));
+    ManualMember[] all = Stream.concat(Stream.of(members), Stream.of(n9)).toArray(ManualMember[]::new);
+    n9.driver().join();
+    ManualMember.advance(POLL.multipliedBy(4), all);
+    assertThat(failing.probed()).containsKey(NodeId.of("n1"));
+
+    attempts.set(0);
+    ManualMember.advance(POLL.multipliedBy(10), all);
+    assertThat(attempts).as("about one attempt in each poll interval").hasValueBetween(9, 21);
+    assertThat(log.lines()).filteredOn(line -> !line.startsWith("INFO")).singleElement().asString()
+        .startsWith("ERROR step failed");
+
+    attempts.set(0);
+    failing.afterBecome(attempts::incrementAndGet);
+    ManualMember.advance(POLL.multipliedBy(4), all);
+    assertThat(attempts).hasValue(1);
+  }
+
+  @Test
+  void the_peers_are_set_again_as_soon_as_the_probes_have_accepted_the_incarnation() {
+    SwitchedProbes failing = new SwitchedProbes();
+    failing.failNextBecome();
+    failing.afterBecome(() -> failing.probe(Map.of()));
+    ManualMember n9 = new ManualMember("n9", store, ManualMember.SETTINGS, failing);
+    n9.driver().join();
+    n9.advance(POLL.dividedBy(8));
+    assertThat(failing.incarnation()).isPositive();
+    assertThat(failing.probed()).containsKey(NodeId.of("n1"));
+  }
+
+  @Test
+  void a_member_that_has_left_stops_answering_although_its_probes_have_always_thrown() {
+    SwitchedProbes failing = new SwitchedProbes();
+    failing.afterBecome(() -> {
+      throw new IllegalThreadStateException("thrown by the test");
+    });
+    ManualMember alone = new ManualMember("n1", new MemoryStore(), ManualMember.SETTINGS, failing);
+    ManualMember.join(alone);
+    assertThat(failing.incarnation()).isPositive();
+    alone.advanceUntilDone(alone.driver().leave());
+    alone.advance(POLL);
+    assertThat(failing.incarnation()).isZero();
   }
 
   @Test
