@@ -2,6 +2,7 @@ package dev.rollcall.runtime.dispatch;
 
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.runtime.loop.ThreadScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -218,11 +219,18 @@ public final class RequestThreads {
         return;
       }
       boolean isStalled = executor.tasksBegun() == begun;
-      // Even while other threads are free, a failure may be queued behind this stage.
-      runDelivery(ownDelivery);
-      while (isStalled && !awaited.isDone() && !limit.isDue() && !work.isEmpty()) {
-        runNextWork();
+      Runnable help = () -> {
+        // Even while other threads are free, a failure may be queued behind this stage.
         runDelivery(ownDelivery);
+        while (isStalled && !awaited.isDone() && !limit.isDue() && !work.isEmpty()) {
+          runNextWork();
+          runDelivery(ownDelivery);
+        }
+      };
+      if (areOwn()) {
+        help.run();
+      } else {
+        Supervisor.keepingInterrupts(help);
       }
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,5 +50,20 @@ class SupervisorTest {
     isFull.set(false);
 
     assertThat(threads.newThread(() -> {}).getName()).isEqualTo("worker");
+  }
+
+  @Test
+  void an_interrupt_ends_with_the_code_unless_the_caller_keeps_it() {
+    Supervisor supervisor = new Supervisor(failure -> {});
+    Runnable interrupted = () -> supervisor.run(() -> supervisor.run(Thread.currentThread()::interrupt));
+
+    Supervisor.keepingInterrupts(() -> {
+      Supervisor.keepingInterrupts(() -> {});
+      interrupted.run();
+    });
+    assertThat(Thread.interrupted()).isTrue();
+
+    interrupted.run();
+    assertThat(Thread.interrupted()).isFalse();
   }
 }
