@@ -17,9 +17,9 @@ public interface ActorListener {
   ActorListener SILENT = new ActorListener() {};
 
   /**
-   * Invoked when the actor starts on this member, because it was activated, placed or moved here. The callback begins
-   * only while the lease is valid; after {@link MembershipListener#leaseLost} it is deferred until the lease is
-   * regained.
+   * Invoked when the actor starts on this member, because it was activated, placed or moved here. The start is
+   * decided only while the lease is valid, and the callback may then wait up to 50 ms for the log and the metrics.
+   * After {@link MembershipListener#leaseLost}, it is deferred until the lease is regained.
    *
    * <p>If this method throws, the actor does not run on this member and {@link #deactivated} is not invoked. The
    * primary then moves the actor to another member, or this member retries later.
