@@ -438,7 +438,11 @@ public final class SimulatedPrograms implements AutoCloseable {
     return "members: " + fleet.registry().view().members();
   }
 
-  private FleetMember join(UnaryOperator<MemberBuilder> application) {
+  Fleet fleet() {
+    return fleet;
+  }
+
+  FleetMember join(UnaryOperator<MemberBuilder> application) {
     return join(store -> store, application);
   }
 
@@ -451,7 +455,7 @@ public final class SimulatedPrograms implements AutoCloseable {
     });
   }
 
-  private FleetMember joinWith(UnaryOperator<Assembly> change) {
+  FleetMember joinWith(UnaryOperator<Assembly> change) {
     fleet.useBuilds((node, time) -> Builds.replacing(MemberBuild.class, build, "start",
         arguments -> build.start(change.apply((Assembly) arguments[0]))));
     FleetMember member = fleet.add();
@@ -461,7 +465,7 @@ public final class SimulatedPrograms implements AutoCloseable {
     return member;
   }
 
-  private void await(CompletableFuture<?> request) {
+  void await(CompletableFuture<?> request) {
     Fleets.await(fleet, "the request is complete", request::isDone, CONFIG.leaseDuration());
     request.join();
   }

@@ -27,6 +27,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
@@ -242,6 +243,37 @@ public abstract class UserProgram implements Callable<String> {
       available.completeOnTimeout(null, 2 * LEASE.toMillis(), TimeUnit.MILLISECONDS);
       await(leaving.leave()::isDone);
       return "host after the leave: " + staying.actors().locate(SHARD).join().orElseThrow().host().node();
+    }
+  }
+
+  /** A leader's job withdraws from a second election, and its term ends while a stage of that campaign runs. */
+  public static final class ResigningJob extends UserProgram {
+    @Override
+    String run() throws Exception {
+      ClusterMember leaving = join(builder -> builder);
+      ClusterMember staying = join(builder -> builder);
+      staying.election("second").campaign().join();
+      CompletableFuture<Void> inStage = new CompletableFuture<>();
+      leaving.election("first").whileLeading(() -> {
+        start("first", 0);
+        try {
+          leaving.election("second").campaign().whenComplete((term, cancelled) -> {
+            inStage.complete(null);
+            while (!Thread.currentThread().isInterrupted()) {
+              LockSupport.park();
+            }
+          });
+          leaving.election("second").resign();
+          Thread.sleep(TIMEOUT.toMillis());
+        } finally {
+          stop("first");
+        }
+      });
+      await(inStage::isDone);
+      staying.election("first").whileLeading(() -> start("first", 0));
+      await(leaving.leave()::isDone);
+      await(() -> starts().equals("starts: 2"));
+      return starts();
     }
   }
 
