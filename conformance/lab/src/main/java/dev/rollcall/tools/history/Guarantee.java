@@ -62,7 +62,7 @@ public enum Guarantee {
   WORKS_ONLY_WHILE_PLACED(Kind.PROMISE),
   /** Queries and fences report ownership only while the store agrees and the lease is valid. */
   RUNS_ONLY_WHILE_PLACED(Kind.PROMISE),
-  /** A start callback begins only under a valid lease. An actor's is deferred until the lease is regained. */
+  /** A start is decided only under a valid lease. An actor's is deferred until the lease is regained. */
   STARTS_ONLY_UNDER_LEASE(Kind.PROMISE),
   /** Start and stop callbacks alternate, one at a time for each name. No stop follows an actor's failed start. */
   CALLBACKS_ALTERNATE(Kind.PROMISE),
@@ -76,7 +76,10 @@ public enum Guarantee {
   STOPS_ONLY_FOR_CAUSE(Kind.PROMISE),
   /** Once a worker's successor has opened, no write under the fence that its factory received commits. */
   CLOSED_WORKERS_ARE_FENCED(Kind.PROMISE),
-  /** No worker begins to open after {@code leave()}. A listener still gets both callbacks of a confirmed activation. */
+  /**
+   * After {@code leave()}, a worker opens only if its start was already decided. A listener still gets both callbacks
+   * of a confirmed activation.
+   */
   NOTHING_OPENS_AFTER_LEAVE(Kind.PROMISE),
   /**
    * A successful request was applied, a refused one was not, and an unknown outcome is reported as such. A member

@@ -354,9 +354,6 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     @Override
     protected List<KeyValue> getRange(ReadView view, KeyRange range, int limit, boolean reverse) {
       call(deadline);
-      if (faults.timingOut != null && faults.timingOut.contains(range.begin())) {
-        throw StoreUnavailableException.withoutStackTrace("a read of " + member.node() + " timed out");
-      }
       failIfUnreadable(reads -> reads.range(range));
       return received(view.getRange(range, limit, reverse));
     }
@@ -415,8 +412,6 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     private int callsUntilPause;
     /** Null unless calls throw outside the store's contract. */
     private Throwing throwing;
-    /** Where range reads time out, or null. */
-    private KeyRange timingOut;
     /** The keys whose storage server is down, or null. */
     private Unreadable unreadable;
     /** The fault that waits for particular commits, or null. */
@@ -427,8 +422,8 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
     /** Returns whether any fault is active, in which case each store call must be intercepted. */
     public boolean any() {
-      return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || timingOut != null
-          || throwing != null || targeted != null || unreadable != null || interceptor != null;
+      return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || throwing != null
+          || targeted != null || unreadable != null || interceptor != null;
     }
 
     /** Lets a scenario inject faults of its own, by wrapping each transaction that begins from now on. */
@@ -447,11 +442,6 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
     public void delayReadVersions(Duration delay) {
       readVersion = delay;
-    }
-
-    /** Makes each range read time out if it begins in this range. */
-    public void timeOutReadsOf(KeyRange range) {
-      timingOut = range;
     }
 
     /** Fails each read and prefetch of these keys: at the transaction's timeout if it hangs, and otherwise at once. */
@@ -485,7 +475,6 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       latencyNanos = 0;
       readVersion = Duration.ZERO;
       callsUntilPause = 0;
-      timingOut = null;
       unreadable = null;
       throwing = null;
       targeted = null;

@@ -110,7 +110,7 @@ class SlowPrimaryTest {
   private void crashUnreadably(MeasuredHost dead, List<MeasuredHost> unable) {
     ActorHost host = new ActorHost(dead.machine.node(), dead.machine.process().incarnation());
     KeyRange placed = fleet.keys().actors().placed(host);
-    unable.forEach(member -> member.machine.storeFaults().timeOutReadsOf(placed));
+    unable.forEach(member -> member.machine.storeFaults().makeUnreadable(List.of(placed), false));
     dead.machine.crash();
   }
 
