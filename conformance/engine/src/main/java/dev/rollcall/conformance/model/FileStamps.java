@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Detects writes to files by their change time and inode. Unlike a hash, this also detects an edit that was undone.
- * It cannot distinguish such an edit from a save that changed nothing, so a check whose files were written must be
- * repeated, and need not fail. Immutable.
+ * Detects writes to files by their modification time, size and inode. Unlike a hash, this also detects an edit that was
+ * undone, as by {@code git stash}. It cannot distinguish such an edit from a save that changed nothing, so a check
+ * whose files were written must be repeated, and need not fail.
+ *
+ * <p>It ignores the change time, which {@code chmod} and a new hard link also advance. So it misses a file that was
+ * moved away and back, or overwritten in place and given its old modification time. Immutable.
  */
 public final class FileStamps {
-  /** Limits the repetitions of a check, which might itself write one of its files. */
-  public static final int MAX_ATTEMPTS = 10;
-
   private final Listing listing;
   private final Map<Path, List<Object>> atStart;
 
@@ -57,9 +57,8 @@ public final class FileStamps {
 
   /** Returns an empty list for a missing file. A link has a stamp of its own, because it can be redirected. */
   private static List<Object> stamp(Path file) throws IOException {
-    // A program can restore the modification time, but not the change time. Windows has only the former.
     String attributes = file.getFileSystem().supportedFileAttributeViews().contains("unix")
-        ? "unix:ctime,ino,size,isSymbolicLink" : "creationTime,lastModifiedTime,size,isSymbolicLink";
+        ? "unix:ino,lastModifiedTime,size,isSymbolicLink" : "creationTime,lastModifiedTime,size,isSymbolicLink";
     try {
       Map<String, Object> own = Files.readAttributes(file, attributes, LinkOption.NOFOLLOW_LINKS);
       return Boolean.TRUE.equals(own.get("isSymbolicLink")) ? List.of(own, Files.readAttributes(file, attributes))

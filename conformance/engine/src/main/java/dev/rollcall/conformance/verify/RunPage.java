@@ -113,7 +113,7 @@ public final class RunPage {
     Manifest selected = Scope.of(names, manifest, specDir).selected();
     if (verdict.get("verified").asBoolean()) {
       WatchedInputs inputs = new WatchedInputs(files);
-      inputs.watchConfigurations(selected);
+      inputs.watchFilesOf(selected);
       addGraphs(selected, new ResultCache(files.cacheDir(), false, inputs::areUnmodified));
     } else {
       // Ignore failure traces that earlier runs left behind.

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileStampsTest {
@@ -39,13 +42,38 @@ class FileStampsTest {
   }
 
   @Test
-  void an_edit_is_detected_after_the_text_and_the_modification_time_were_restored() throws IOException {
-    FileTime modified = Files.getLastModifiedTime(module);
+  void an_edit_is_detected_after_the_text_was_restored() throws IOException {
     FileStamps stamps = new FileStamps(() -> List.of(module));
     awaitTick();
     Files.writeString(module, "new");
-    Files.setLastModifiedTime(Files.writeString(module, "old"), modified);
+    Files.writeString(module, "old");
     assertThat(stamps.modified()).containsExactly(module);
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "not run: files have no inodes")
+  void a_replaced_file_is_detected_although_it_has_the_same_text_and_modification_time() throws IOException {
+    FileStamps stamps = new FileStamps(() -> List.of(module));
+    Path copy = Files.copy(module, temp.resolve("copy"));
+    Files.setLastModifiedTime(copy, Files.getLastModifiedTime(module));
+    Files.move(copy, module, StandardCopyOption.REPLACE_EXISTING);
+    assertThat(stamps.modified()).containsExactly(module);
+  }
+
+  @Test
+  void a_change_of_permissions_is_no_modification() throws IOException {
+    FileStamps stamps = new FileStamps(() -> List.of(module));
+    awaitTick();
+    assertThat(module.toFile().setReadOnly()).isTrue();
+    assertThat(stamps.modified()).isEmpty();
+  }
+
+  @Test
+  void a_new_hard_link_is_no_modification() throws IOException {
+    FileStamps stamps = new FileStamps(() -> List.of(module));
+    awaitTick();
+    Files.createLink(temp.resolve("link"), module);
+    assertThat(stamps.modified()).isEmpty();
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.rollcall.conformance.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.model.Definitions;
-import dev.rollcall.conformance.model.FileStamps;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import java.io.IOException;
@@ -154,8 +153,21 @@ class ModifiedInputsTest extends DoorVerification {
     assertThat(attempts()).isOne();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"latest.itf.json", "../traces/latest.itf.json"})
+  void a_saved_trace_that_no_check_reads_is_no_input(String name) throws Exception {
+    Verdict verdict = verification(any -> {}).simulating(members(() -> {
+      save(door.file(name), read(door.file("../traces/EachWasInside.itf.json")));
+      return Optional.empty();
+    })).run();
+
+    assertThat(door.file(name)).exists();
+    assertThat(verdict.verified()).isTrue();
+    assertThat(attempts()).isOne();
+  }
+
   @Test
-  void a_run_whose_input_is_written_in_every_attempt_fails_and_names_the_file() throws Exception {
+  void a_run_whose_input_is_written_in_every_attempt_fails_after_one_repetition_and_names_the_file() throws Exception {
     Path module = door.file("Door.tla");
     Verdict verdict = verification(stage -> {
       if (stage.equals("claims")) {
@@ -163,8 +175,9 @@ class ModifiedInputsTest extends DoorVerification {
       }
     }).run();
 
-    assertOnlyProblem(verdict, "edited during this run", "Modified: " + module);
-    assertThat(attempts()).isEqualTo(FileStamps.MAX_ATTEMPTS);
+    assertOnlyProblem(verdict, "again when the run was repeated: " + module, "do that before the run");
+    assertThat(verdict.answer().text()).doesNotContain("run it again");
+    assertThat(attempts()).isEqualTo(2);
   }
 
   @Test
@@ -178,7 +191,7 @@ class ModifiedInputsTest extends DoorVerification {
       }
     }).run();
 
-    assertOnlyProblem(verdict, "edited during this run");
+    assertOnlyProblem(verdict, "edited during this run", "Modified: " + door.file("Door.tla"));
     assertThat(verdict.answer().text()).doesNotContain("Acquire");
     assertThat(verdict.specMutants()).isEmpty();
     assertThat(verdict.notRun()).contains(new Verdict.NotRun("the rest", "its inputs were modified"));

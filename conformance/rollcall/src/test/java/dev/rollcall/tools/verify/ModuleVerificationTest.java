@@ -259,23 +259,58 @@ class ModuleVerificationTest {
   @Test
   void a_module_that_is_edited_during_the_run_is_not_verified() throws IOException {
     Path script = Files.writeString(temp.resolve("edit.sh"), "echo >>\"" + spec + "\"; exec " + program("none"));
-    assertThat(run(1, "verify", "--exec", "sh \"" + script + '"')).contains("edited during this run");
+    assertThat(run(1, "verify", "--exec", "sh \"" + script + '"')).contains("edited during this run",
+        "Modified: " + spec);
     assertThat(verdict().answer().kind()).isEqualTo("inconsistent");
   }
 
-  @Test
-  void a_module_that_is_set_aside_and_restored_during_the_run_is_checked_again() throws IOException {
-    Path starts = temp.resolve("starts");
-    Path script = Files.writeString(temp.resolve("stash.sh"), """
-        [ -e "$1" ] || { mv "$2" "$2.aside"; mv "$2.aside" "$2"; }
-        echo >>"$1"
-        exec\s""" + program("none"));
-    String command = "sh \"%s\" \"%s\" \"%s\"".formatted(script, starts, spec);
-    run(0, "verify", "--exec", command);
-    int disturbed = Files.readAllLines(starts).size();
+  /** Returns a command that counts its starts, runs a shell command with the module as $1, and starts the program. */
+  private String programAfter(String preparation) throws IOException {
+    Path script = Files.writeString(temp.resolve("start.sh"),
+        "set -e\necho >>\"$2\"\n" + preparation + "\nexec " + program("none"));
+    return "sh \"%s\" \"%s\" \"%s\"".formatted(script, spec, Files.writeString(temp.resolve("starts"), ""));
+  }
 
-    Files.writeString(starts, "");
-    run(0, "verify", "--exec", command);
-    assertThat(disturbed).isEqualTo(2 * Files.readAllLines(starts).size());
+  private int starts() throws IOException {
+    return Files.readAllLines(temp.resolve("starts")).size();
+  }
+
+  private int startsOfOneAttempt() throws IOException {
+    run(0, "verify", "--exec", programAfter(""));
+    return starts();
+  }
+
+  @Test
+  void a_module_that_is_stashed_and_restored_during_the_run_is_checked_again() throws IOException {
+    int once = startsOfOneAttempt();
+    run(0, "verify", "--exec", programAfter("""
+        [ -e "$1.git" ] || (
+          export GIT_DIR="$1.git" GIT_WORK_TREE="${1%/*}" GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1
+          cd "$GIT_WORK_TREE"
+          git init -q
+          git config user.name test
+          git config user.email test@example.com
+          git commit -q --allow-empty -m empty
+          git add "$1"
+          git stash -q
+          git stash pop -q
+        ) </dev/null >&2"""));
+    assertThat(starts()).isEqualTo(2 * once);
+  }
+
+  @Test
+  void a_program_that_changes_the_permissions_of_the_module_and_links_it_is_checked_once() throws IOException {
+    int once = startsOfOneAttempt();
+    run(0, "verify", "--exec", programAfter("chmod a+r \"$1\"; ln \"$1\" \"$1.$$\""));
+    assertThat(starts()).isEqualTo(once);
+  }
+
+  @Test
+  void a_program_that_rewrites_the_module_fails_after_one_repetition_and_the_file_is_named() throws IOException {
+    int once = startsOfOneAttempt();
+    assertThat(run(1, "verify", "--exec", programAfter("cp \"$1\" \"$1.$$\"; mv \"$1.$$\" \"$1\"")))
+        .contains("again when the run was repeated: " + spec).doesNotContain("run it again");
+    assertThat(verdict().answer().kind()).isEqualTo("inconsistent");
+    assertThat(starts()).isEqualTo(2 * once);
   }
 }

@@ -90,10 +90,8 @@ public final class Problems {
   }
 
   /** Fails a cancelled run that does not start again. */
-  public synchronized void failIfCancelled(Problem problem) {
-    if (isCancelled) {
-      report(problem);
-    }
+  public synchronized void failCancelled(Problem problem) {
+    report(problem);
   }
 
   /** Ends a fail-fast run if it has any problem, including missing evidence, which normally does not stop it. */

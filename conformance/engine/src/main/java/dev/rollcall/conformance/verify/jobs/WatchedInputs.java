@@ -5,9 +5,9 @@ import dev.rollcall.conformance.model.FileStamps;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Pins;
-import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.verify.jobs.CacheKeys.JobKey;
 import dev.rollcall.conformance.verify.plan.RunFiles;
+import dev.rollcall.conformance.verify.plan.WitnessFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,19 +25,21 @@ import java.util.stream.Stream;
  */
 public final class WatchedInputs {
   /** Excludes hidden files, such as an editor's locks. */
-  private static final Pattern INPUT = Pattern.compile("[^.].*\\.(tla|cfgs|mutant|itf\\.json)"
+  private static final Pattern INPUT = Pattern.compile("[^.].*\\.(tla|cfgs|mutant)"
       + "|(models|pins|claims|definitions|counterexamples)\\.json|missed-by-.*\\.txt");
 
   private final Path specDir;
+  private final WitnessFiles witnesses;
   private final CacheKeys keysAtStart;
   private final List<FileStamps> stamps = new ArrayList<>();
   private final Map<JobKey, String> hashesAtStart = new HashMap<>();
   private List<Path> modified = List.of();
   private Runnable listener = () -> {};
 
-  /** Starts to watch all inputs except the configuration files. Call this before reading any of them. */
+  /** Starts to watch the inputs that the manifest does not name. Call this before reading any of them. */
   public WatchedInputs(RunFiles files) {
     this.specDir = files.specDir();
+    this.witnesses = files.witnesses();
     this.keysAtStart = new CacheKeys(specDir);
     stamps.add(new FileStamps(
         () -> inputsIn(specDir, specDir.resolve("configs"), specDir.resolve("mutants"), files.tracesDir())));
@@ -54,11 +56,15 @@ public final class WatchedInputs {
     return inputs;
   }
 
-  /** Starts to watch the configuration files, which can be in any directory that the manifest names. */
-  public synchronized void watchConfigurations(Manifest manifest) {
+  /**
+   * Starts to watch the files that the manifest names: the configurations, which can be in any directory, and the
+   * witness traces. No check reads any other trace.
+   */
+  public synchronized void watchFilesOf(Manifest manifest) {
     Configurations configurations = Configurations.in(specDir);
-    List<Path> files = manifest.entries().map(Manifest.Configured::cfg).distinct()
-        .flatMap(cfg -> configurations.baseFile(cfg).stream()).distinct().toList();
+    Stream<Path> configured = manifest.entries().map(Manifest.Configured::cfg).distinct()
+        .flatMap(cfg -> configurations.baseFile(cfg).stream());
+    List<Path> files = Stream.concat(configured, manifest.witnesses().stream().map(witnesses::file)).toList();
     stamps.add(new FileStamps(() -> files));
   }
 
@@ -89,10 +95,8 @@ public final class WatchedInputs {
     return !hashesAtStart.entrySet().stream().allMatch(input -> input.getValue().equals(input.getKey().from(now)));
   }
 
-  /** Returns the problem of a run whose inputs were edited, or were written in each of its attempts. */
-  public synchronized Problem problem() {
-    return Problem.Kind.INCONSISTENT.of("", "the spec or its traces were edited during this run, so no version of them "
-        + "is verified as a whole; run it again" + (modified.isEmpty() ? ""
-            : ". Modified: " + TextLayout.joinFirst(modified.stream().map(Path::toString).toList(), 3)));
+  /** Describes the writes that {@link #areUnmodified} has found. */
+  public synchronized Attempts.Modification modification() {
+    return new Attempts.Modification(modified, modified.isEmpty() || areEdited());
   }
 }
