@@ -112,6 +112,71 @@ public interface VersionstampContract extends StoreFixture {
     }
   }
 
+  @Test
+  default void a_clear_discards_the_earlier_versionstamped_keys_in_its_range_and_no_others() {
+    try (Store store = newStore()) {
+      Versionstamp stamp = commit(store, t -> {
+        t.setVersionstampedKey(LOG, Bytes.EMPTY, ONE);
+        t.setVersionstampedKey(A, Bytes.EMPTY, ONE);
+        t.clearRange(KeyRange.prefix(LOG));
+        t.setVersionstampedKey(LOG, Bytes.EMPTY, TWO);
+      });
+      try (Transaction t = store.begin()) {
+        assertThat(t.getRange(KeyRange.ALL)).containsExactly(new KeyValue(key(A, stamp, 1), ONE),
+            new KeyValue(key(LOG, stamp, 2), TWO));
+      }
+    }
+  }
+
+  @Test
+  default void the_range_of_a_versionstamped_key_is_readable_once_it_is_cleared() {
+    try (Store store = newStore()) {
+      commit(store, t -> {
+        t.setVersionstampedKey(LOG, Bytes.EMPTY, ONE);
+        t.clearRange(KeyRange.prefix(LOG));
+        assertThat(t.getRange(KeyRange.prefix(LOG))).isEmpty();
+      });
+      assertThat(entries(store)).isZero();
+    }
+  }
+
+  @Test
+  default void a_versionstamped_key_survives_the_removal_of_its_predecessor() {
+    try (Store store = newStore()) {
+      Bytes previous = key(LOG, commit(store, t -> t.setVersionstampedKey(LOG, Bytes.EMPTY, ONE)), 0);
+      commit(store, t -> {
+        t.setVersionstampedKey(LOG, Bytes.EMPTY, TWO);
+        t.clearRange(new KeyRange(LOG, previous.successor()));
+      });
+      try (Transaction t = store.begin()) {
+        assertThat(t.getRange(KeyRange.prefix(LOG))).extracting(KeyValue::value).containsExactly(TWO);
+      }
+    }
+  }
+
+  @Test
+  default void a_prefetch_that_may_include_a_versionstamped_key_fails_neither_itself_nor_the_commit() {
+    try (Store store = newStore()) {
+      commit(store, t -> t.set(A, ONE));
+      commit(store, t -> {
+        t.setVersionstampedKey(LOG, Bytes.EMPTY, ONE);
+        t.prefetch(reads -> {
+          reads.range(KeyRange.prefix(LOG));
+          reads.range(KeyRange.prefix(LOG), 1);
+          reads.range(KeyRange.ALL);
+          reads.key(key(LOG, new Versionstamp(Long.MAX_VALUE, 0), 0));
+          reads.key(A);
+        });
+        assertThat(t.get(A)).isEqualTo(ONE);
+      });
+      assertThat(entries(store)).isEqualTo(1);
+    }
+  }
+
+  private static Bytes key(Bytes prefix, Versionstamp stamp, int call) {
+    return prefix.concat(stamp.toBytes()).concat(Bytes.of((byte) 0, (byte) call));
+  }
+
   private static int entries(Store store) {
     try (Transaction t = store.begin()) {
       return t.getRange(KeyRange.prefix(LOG)).size();

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class DelayedTransaction extends ForwardingTransaction {
   private final DelayedStore.Trips trips;
   private final KeySet cached = new KeySet();
+  /** The keys that a versionstamped write of this transaction may have made unreadable. */
+  private final KeySet stamped = new KeySet();
 
   DelayedTransaction(Transaction transaction, DelayedStore.Trips trips) {
     super(transaction);
@@ -67,8 +69,12 @@ final class DelayedTransaction extends ForwardingTransaction {
 
       @Override
       public void range(KeyRange range, int limit) {
-        requested.add(limit == UNLIMITED ? range
-            : MemoryTransaction.covered(range, delegate.snapshot().getRange(range, limit, false), limit, false));
+        if (limit == UNLIMITED) {
+          requested.add(range);
+        } else if (!stamped.intersects(range.begin(), range.end())) {
+          List<KeyValue> entries = delegate.snapshot().getRange(range, limit, false);
+          requested.add(MemoryTransaction.covered(range, entries, limit, false));
+        }
       }
     });
     fetch(requested);
@@ -90,6 +96,12 @@ final class DelayedTransaction extends ForwardingTransaction {
   public void clearRange(KeyRange range) {
     super.clearRange(range);
     cached.add(range.begin(), range.end());
+  }
+
+  @Override
+  public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
+    super.setVersionstampedKey(prefix, suffix, value);
+    stamped.add(prefix, prefix.concat(MemoryTransaction.STAMP_END));
   }
 
   @Override

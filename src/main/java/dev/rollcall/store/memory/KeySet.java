@@ -189,6 +189,15 @@ final class KeySet {
     return (long) begin.length() + (end == null ? begin.length() + 1 : end.length());
   }
 
+  /** Returns a copy without the keys from {@code begin} to {@code end}. */
+  KeySet without(Bytes begin, Bytes end) {
+    KeySet removed = new KeySet();
+    removed.add(begin, end);
+    KeySet rest = new KeySet();
+    forEach((from, to) -> rest.addExcept(from, to == null ? from.successor() : to, removed));
+    return rest;
+  }
+
   /** Adds the range from {@code begin} to {@code end}, without the keys in {@code except}. */
   void addExcept(Bytes begin, Bytes end, KeySet except) {
     Bytes from = begin;

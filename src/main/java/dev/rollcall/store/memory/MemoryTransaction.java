@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class MemoryTransaction implements Transaction {
 
   /** An upper bound for all versionstamps, including those with a suffix. */
-  private static final Bytes STAMP_END = new Versionstamp(Long.MAX_VALUE, 0xffff).toBytes();
+  static final Bytes STAMP_END = new Versionstamp(Long.MAX_VALUE, 0xffff).toBytes();
 
   final MemoryStore.Version start;
   final long begunNanos;
@@ -39,13 +39,19 @@ final class MemoryTransaction implements Transaction {
   private final KeySet overwritten = new KeySet();
 
   private List<StampedWrite> stamped = List.of();
-  private final KeySet unreadable = new KeySet();
+  /** The number of versionstamped writes, including those that a clear has discarded. */
+  private int stampCount;
+  private KeySet unreadable = new KeySet();
   private SortedEntries view;
   private long writtenUpperBound;
   private boolean accessedUnreadable;
   private boolean done;
 
-  private record StampedWrite(Bytes prefix, Bytes suffix, Bytes value) {
+  private record StampedWrite(Bytes prefix, int number, Bytes suffix, Bytes value) {
+
+    Bytes key(Versionstamp stamp) {
+      return prefix.concat(stamp.toBytes()).concat(userVersion(number)).concat(suffix);
+    }
 
     /**
      * Returns the size of this write, including the versionstamp and its offset. The size excludes the write conflict
@@ -145,6 +151,9 @@ final class MemoryTransaction implements Transaction {
     mutate(new Mutation.Clear(key, null));
     writes.add(key);
     overwritten.add(key);
+    if (stampCount > 0) {
+      clearStamped(KeyRange.single(key));
+    }
   }
 
   @Override
@@ -156,6 +165,22 @@ final class MemoryTransaction implements Transaction {
     mutate(new Mutation.Clear(range.begin(), range.end()));
     writes.add(range.begin(), range.end());
     overwritten.add(range.begin(), range.end());
+    if (stampCount > 0) {
+      clearStamped(range);
+    }
+  }
+
+  /**
+   * Discards the versionstamped writes in a cleared range, and makes the range readable again. FoundationDB's client
+   * buffers such a write just after the key that it would have with the read version as its versionstamp.
+   */
+  private void clearStamped(KeyRange cleared) {
+    if (!unreadable.intersects(cleared.begin(), cleared.end())) {
+      return;
+    }
+    Versionstamp provisional = new Versionstamp(start.number, 0);
+    stamped.removeIf(write -> cleared.contains(write.key(provisional).successor()));
+    unreadable = unreadable.without(cleared.begin(), cleared.end());
   }
 
   @Override
@@ -174,16 +199,16 @@ final class MemoryTransaction implements Transaction {
   @Override
   public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
     checkUsable();
-    if (stamped.size() > 0xffff) {
+    if (stampCount > 0xffff) {
       throw new IllegalStateException("a transaction has at most 65536 versionstamped keys; prefix '" + prefix + "'");
     }
     Bytes first = prefix.concat(new Versionstamp(start.number, 0).toBytes()).concat(userVersion(0)).concat(suffix);
     checkKey(first);
     checkValue(first, value);
-    if (stamped.isEmpty()) {
+    if (stampCount == 0) {
       stamped = new ArrayList<>(2);
     }
-    StampedWrite write = new StampedWrite(prefix, suffix, value);
+    StampedWrite write = new StampedWrite(prefix, stampCount++, suffix, value);
     stamped.add(write);
     writtenUpperBound += write.bytes();
     unreadable.add(prefix.concat(new Versionstamp(start.number, 0).toBytes()), prefix.concat(STAMP_END));
@@ -287,7 +312,7 @@ final class MemoryTransaction implements Transaction {
     }
     for (int i = 0; i < stamped.size(); i++) {
       StampedWrite write = stamped.get(i);
-      Bytes key = write.prefix().concat(stamp.toBytes()).concat(userVersion(i)).concat(write.suffix());
+      Bytes key = write.key(stamp);
       entries = entries.put(new KeyValue(key, write.value()));
       writes.add(key);
     }

@@ -45,6 +45,18 @@ class KeySetTest {
     assertThat(made.set.isEmpty()).isEqualTo(made.model.isEmpty());
   }
 
+  @Property(tries = 200)
+  void a_copy_without_a_range_has_exactly_the_other_keys(@ForAll Random random) {
+    KeySetTest made = random(random);
+    int begin = random.nextInt(POINTS);
+    int end = begin + random.nextInt(8);
+    KeySet rest = made.set.without(key(begin), key(end));
+    for (int i = 0; i < POINTS; i++) {
+      assertThat(rest.contains(key(i))).as("%d of %s without %d to %d", i, made.model, begin, end)
+          .isEqualTo(made.model.get(i) && (i < begin || i >= end));
+    }
+  }
+
   private static void assertSame(KeySetTest made) {
     for (int i = 0; i < POINTS; i++) {
       assertThat(made.set.contains(key(i))).as("%d of %s", i, made.model).isEqualTo(made.model.get(i));
