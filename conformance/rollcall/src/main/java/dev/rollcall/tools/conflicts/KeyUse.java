@@ -9,6 +9,7 @@ import dev.rollcall.store.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What depends on a kind of key. This decides who may write it, and whether a read of it needs a conflict. */
 enum KeyUse {
@@ -36,22 +37,15 @@ enum KeyUse {
     this.listed = Set.of(listed);
   }
 
-  /**
-   * Returns the use of a kind. A journaled entry is a variable of the specification, and need not be listed.
-   *
-   * @throws IllegalStateException if the kind is not listed
-   */
-  static KeyUse of(KeyKind kind) {
-    if (kind instanceof EntryKind<?> entry && entry.isJournaled()) {
-      return SPECIFIED;
-    }
-    for (KeyUse use : values()) {
-      if (use.listed.contains(kind)) {
-        return use;
-      }
-    }
-    throw new IllegalStateException("the keys of the kind \"" + kind + "\" cannot be checked: list the kind in "
-        + "KeyUse.java, which says whether only actions may write it, and whether it is only advice");
+  /** Returns whether a kind has this use. A journaled entry is a variable of the specification, and is not listed. */
+  boolean includes(KeyKind kind) {
+    return kind instanceof EntryKind<?> entry && entry.isJournaled() ? this == SPECIFIED : listed.contains(kind);
+  }
+
+  /** Returns the kinds that have no use, or several. */
+  static List<KeyKind> undecided() {
+    return Kinds.all().stream().filter(kind -> Stream.of(values()).filter(use -> use.includes(kind)).count() != 1)
+        .toList();
   }
 
   /** Returns the ranges of all keys with this use. */
@@ -59,7 +53,7 @@ enum KeyUse {
     List<KeyRange> ranges = new ArrayList<>();
     for (KeyKind kind : Kinds.all()) {
       for (Layer layer : Layer.values()) {
-        if (kind.isIn(layer) && of(kind) == this) {
+        if (kind.isIn(layer) && includes(kind)) {
           ranges.add(keys.range(kind, layer));
         }
       }

@@ -68,15 +68,16 @@ class MemberTransactionsTest {
 
   @Test
   void each_kind_of_key_has_a_use_and_only_actions_write_the_specified_ones() {
+    assertThat(KeyUse.undecided()).as("the kinds to list in KeyUse").isEmpty();
     for (Layer layer : Layer.values()) {
       assertThat(Kinds.all()).filteredOn(kind -> kind.isIn(layer)).allSatisfy(kind -> {
         Bytes key = keys.range(kind, layer).begin();
-        boolean isReserved = KeyUse.of(kind) == KeyUse.SPECIFIED || KeyUse.of(kind) == KeyUse.QUEUE;
+        boolean isReserved = KeyUse.SPECIFIED.includes(kind) || KeyUse.QUEUE.includes(kind);
         assertThat(violationsOf(transaction -> transaction.set(key, Bytes.EMPTY))).hasSize(isReserved ? 1 : 0);
       });
     }
     assertThat(List.of(Kinds.PRIMARY, Kinds.HEARTBEAT, Kinds.RECEIPT, Kinds.PLACEMENT))
-        .allMatch(kind -> KeyUse.of(kind) == KeyUse.SPECIFIED);
+        .allMatch(KeyUse.SPECIFIED::includes);
   }
 
   @Test

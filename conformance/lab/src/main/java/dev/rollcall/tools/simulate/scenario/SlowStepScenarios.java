@@ -33,6 +33,7 @@ final class SlowStepScenarios extends ClusterScript {
   private Case tested;
   private ScriptedMember subject;
   private StepDelay delay;
+  private String latestAttempt = "it never tried the step";
   private boolean hasStepEnded;
 
   record Case(ProtocolAction action, Kind kind, boolean isCutOff) {
@@ -76,7 +77,9 @@ final class SlowStepScenarios extends ClusterScript {
     trigger(action);
     if (!run().passUntil(delay::hasBegun, RECOVERY.multipliedBy(2))) {
       run().stop(ScenarioFailure.missedSituation(now(), subject + " did not commit " + action + " just before its "
-          + "lease expired", "make it want the step in SlowStepScenarios.trigger, or say in isPossible why it cannot"));
+          + "lease expired",
+          latestAttempt + ". Cause the step in SlowStepScenarios.trigger. If it cannot commit under "
+              + "a valid lease, exclude it in SlowStepScenarios.isPossible"));
     }
     await(hasVoteAgainst(subject), FAILOVER.plus(POLL));
     expect(not(subject.hasLease()).and(not(hasEnded(action))));
@@ -142,7 +145,11 @@ final class SlowStepScenarios extends ClusterScript {
   }
 
   private void onStep(ScriptedMember member, String action, String result) {
-    if (member == subject && delay.hasBegun() && !hasStepEnded && !result.equals("unknown")) {
+    if (member != subject || !action.equals(tested.action.name())) {
+      return;
+    }
+    latestAttempt = "its latest attempt ended as " + result;
+    if (delay.hasBegun() && !hasStepEnded && !result.equals("unknown")) {
       hasStepEnded = true;
       run().log("  " + subject + " ends " + action + ": " + result);
       if (tested.isCutOff) {

@@ -103,6 +103,7 @@ class SlowStepScenariosTest {
     ScenarioFailure failure = run(neverForgets, "NodeForget", Kind.HELD).failure().orElseThrow();
 
     assertThat(failure.subject()).isEqualTo("n1 did not commit NodeForget just before its lease expired");
+    assertThat(failure.details()).startsWith("its latest attempt ended as no_quorum. Cause the step in ");
     assertThat(failure.violated()).isEmpty();
   }
 }
