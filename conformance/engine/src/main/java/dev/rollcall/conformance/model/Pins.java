@@ -120,12 +120,15 @@ public final class Pins {
   }
 
   /** Replaces a file atomically, so that an interrupted run leaves either the old or the new contents. */
-  private static Path replace(Path file, String text) throws IOException {
+  static Path replace(Path file, String text) throws IOException {
     Path written = Files.writeString(file.resolveSibling("." + file.getFileName()), text);
     return Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Formats a JSON object, wrapped between fields to 120 columns including the indentation. */
+  /**
+   * Formats a JSON object, wrapped between fields to 120 columns including the indentation. The spec hash has a line of
+   * its own, because every edit changes it, and would otherwise move the line breaks after it.
+   */
   private static String lines(JsonNode entry) throws IOException {
     String fields = STRING_OR_MARK.matcher(JSON.writeValueAsString(entry)).replaceAll(part -> switch (part.group()) {
       case ":" -> ": ";
@@ -135,9 +138,10 @@ public final class Pins {
     StringBuilder lines = new StringBuilder();
     int length = 0;
     for (String field : fields.lines().toList()) {
-      boolean fits = length + 1 + field.length() <= WIDTH;
+      boolean isHash = field.startsWith("\"specHash\":");
+      boolean fits = !isHash && length + 1 + field.length() <= WIDTH;
       lines.append(length == 0 ? "" : fits ? " " : "\n     ").append(field);
-      length = field.length() + (fits && length > 0 ? length + 1 : 0);
+      length = isHash ? WIDTH : field.length() + (fits && length > 0 ? length + 1 : 0);
     }
     return lines.toString();
   }

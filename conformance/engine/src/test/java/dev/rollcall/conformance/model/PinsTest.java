@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,23 @@ class PinsTest {
     door.with(Pins.FILE, "{\"Gone\": {\"distinct\": 1}}");
     Pins.write(door.directory(), check());
     assertThat(door.file(Pins.FILE)).content().contains("Larger").doesNotContain("Gone");
+  }
+
+  @Test
+  void an_edit_that_changes_no_count_rewrites_only_the_line_of_the_hash() throws IOException {
+    List<String> before = Files.readAllLines(Pins.write(door.directory(), check()));
+    door.replacing("Door.tla", "====", "Unused == TRUE\n====");
+    List<String> after = Files.readAllLines(Pins.write(door.directory(), check()));
+    assertThat(after).hasSameSizeAs(before).filteredOn(line -> !before.contains(line))
+        .containsExactly("     \"specHash\": \"" + larger().specHash() + "\",");
+  }
+
+  @Test
+  void the_line_breaks_of_the_file_do_not_matter() throws IOException {
+    Path file = Pins.write(door.directory(), check());
+    Pin pin = larger().pin();
+    Files.writeString(file, Files.readString(file).replaceAll("\n +", " "));
+    assertThat(larger().pin()).isEqualTo(pin);
   }
 
   @Test
