@@ -154,9 +154,15 @@ class ChangeTest extends DoorVerification {
     addActionWait();
     assertThat(refused(CORRECT, false).text())
         .startsWith("The implementation differs: it has no class for the action Wait\n")
-        .contains("#how-to-add-an-action", "Wait (new, Door.tla");
+        .contains("#how-to-add-an-action", "Wait (new, Door.tla").doesNotContain("renamed");
     assertThat(verification(CORRECT, ModelSet.QUICK, false).run().notRun())
         .containsExactly(new Verdict.NotRun("the rest", "it needs an implementation of every action and variable"));
+  }
+
+  @Test
+  void an_action_that_replaces_another_may_have_been_renamed() throws Exception {
+    door.replacing("Door.tla", "Release", "Leave");
+    assertThat(refused(CORRECT, false).text()).contains("no class for the action Leave", "If you renamed Release, see");
   }
 
   @Test
