@@ -54,6 +54,9 @@ record Mutation(Path source, String what, String in, String line, String replace
       throw new BadManifestException(file, "cannot be read: " + e);
     }
     for (int i = 0; i < lines.size(); i++) {
+      if (!TextFile.conflictMarkers(lines.get(i)).isEmpty()) {
+        throw new BadManifestException(file, "line " + (i + 1) + ": " + TextFile.CONFLICT);
+      }
       String[] parts = lines.get(i).split(":", 2);
       boolean isField = parts.length == 2 && FIELDS.contains(parts[0]);
       if (!lines.get(i).isBlank() && (!isField || fields.put(parts[0], parts[1].trim()) != null)) {

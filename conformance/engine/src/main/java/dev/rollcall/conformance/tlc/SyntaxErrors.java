@@ -50,6 +50,16 @@ public final class SyntaxErrors {
     return Optional.of(at(file, Integer.parseInt(token.group(2)), Integer.parseInt(token.group(3)), problem));
   }
 
+  /** Returns the error as a merge conflict if its line in the module is a conflict marker, and otherwise as it is. */
+  public static SpecError orConflict(SpecError error, Path module) {
+    try {
+      return TextFile.conflictMarkers(TextFile.readLeniently(module)).contains(error.line())
+          ? at(module.toFile().getName(), error.line(), 0, TextFile.CONFLICT) : error;
+    } catch (IOException e) {
+      return error;
+    }
+  }
+
   /** Reports a file in which no module begins. The parser skips all text before a module, and then crashes. */
   public static Optional<SpecError> withoutModule(Path file) {
     try {
@@ -85,10 +95,22 @@ public final class SyntaxErrors {
   }
 
   /**
-   * Reports the first lexical error of a configuration. TLC treats such an error as the end of the file, and silently
-   * ignores the properties after it.
+   * Reports a conflict marker or the first lexical error of a configuration. TLC treats such an error as the end of the
+   * file, and silently ignores the properties after it.
    */
   public static Optional<SpecError> inConfiguration(String file, String text) {
+    return conflictInConfiguration(file, text).or(() -> lexicalErrorInConfiguration(file, text));
+  }
+
+  /** Ignores a marker in a comment, because no token begins there. */
+  private static Optional<SpecError> conflictInConfiguration(String file, String text) {
+    List<Integer> markers = TextFile.conflictMarkers(text);
+    return markers.isEmpty() ? Optional.empty()
+        : ConfigFile.tokens(text).stream().map(token -> (int) text.substring(0, token.end()).lines().count())
+            .filter(markers::contains).findFirst().map(line -> at(file, line, 0, TextFile.CONFLICT));
+  }
+
+  private static Optional<SpecError> lexicalErrorInConfiguration(String file, String text) {
     return ConfigFile.tokens(text).stream().filter(token -> UNREADABLE_TOKEN.matcher(token.group()).matches())
         .findFirst().map(token -> {
           List<String> lines = (text.substring(0, token.start()) + "^").lines().toList();

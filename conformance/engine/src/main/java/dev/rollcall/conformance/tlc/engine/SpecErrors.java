@@ -98,7 +98,9 @@ public final class SpecErrors {
     Optional<String> file =
         last(IMPORTER, text).or(() -> last(UNPARSED, text)).map(module -> module + ".tla");
     Optional<SpecError> syntax =
-        last(UNPARSED, text).flatMap(module -> SyntaxErrors.inModule(module + ".tla", text));
+        last(UNPARSED, text).flatMap(module -> SyntaxErrors.inModule(module + ".tla", text))
+            .map(found -> last(PARSING, output).map(path -> SyntaxErrors.orConflict(found, Path.of(path)))
+                .orElse(found));
     if (syntax.isPresent()) {
       return withRemedy(syntax.get(), MissingFeatures.ofSyntaxError(syntax.get().message()));
     }
