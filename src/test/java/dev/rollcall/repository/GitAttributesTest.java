@@ -42,7 +42,8 @@ class GitAttributesTest {
         "conformance/traces/ZombieReturns.itf.json", "conformance/traces/README.md")) {
       assertThat(isGenerated(file)).as(file).isTrue();
     }
-    for (String file : List.of("tla/claims.json", "tla/models.json", "conformance/traces/missed-by-members.txt")) {
+    for (String file : List.of("tla/claims.json", "tla/evidence.txt", "tla/models.json",
+        "conformance/traces/missed-by-members.txt")) {
       assertThat(isGenerated(file)).as(file).isFalse();
     }
   }

@@ -42,7 +42,7 @@ public final class Definitions {
   public static List<Change> changed(Path specDir) throws IOException {
     List<Change> changes = new ArrayList<>();
     if (Files.exists(specDir.resolve(FILE))) {
-      ObjectNode accepted = Pins.read(specDir.resolve(FILE), "verify --accept");
+      ObjectNode accepted = Pins.readObject(specDir.resolve(FILE));
       for (Path module : ModuleFiles.in(specDir)) {
         String file = String.valueOf(module.getFileName());
         JsonNode before = accepted.path(file);

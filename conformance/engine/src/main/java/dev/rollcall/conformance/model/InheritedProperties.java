@@ -1,6 +1,8 @@
 package dev.rollcall.conformance.model;
 
 import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.trace.TextFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,10 +28,20 @@ final class InheritedProperties {
   private static final Pattern REQUEST = Pattern.compile("(?m)^ *\\\\\\* INHERITS (THEOREMS|INVARIANTS) OF (\\w+)");
   private static final Pattern THEOREM = Pattern.compile("\\w+ +(?:\\w+ *== *|)\\w+ *=>(.*)");
   private static final Pattern CONCLUSION = Pattern.compile(" *(\\[]|) *(\\w+) *");
+  private static final Pattern THEOREM_ONWARDS = Pattern.compile("(?ms)^THEOREM\\b.*");
+  private static final Pattern CONJUNCT = Pattern.compile("(?:=>|/\\\\) *(\\[]|) *(\\w+)");
 
   private InheritedProperties() {}
 
-  private record Conclusion(String name, boolean isInvariant) {}
+  private record Conclusion(String name, boolean isInvariant) {
+    boolean isInheritedBy(MatchResult request) {
+      return isInvariant || request.group(1).equals("THEOREMS");
+    }
+
+    String line() {
+      return (isInvariant ? "INVARIANT " : "PROPERTY ") + name;
+    }
+  }
 
   /**
    * Returns the configuration, followed by a line for each inherited property that it does not list.
@@ -45,12 +57,27 @@ final class InheritedProperties {
     StringBuilder added = new StringBuilder();
     for (MatchResult request : requests) {
       for (Conclusion property : conclusions(specDir.resolve(request.group(2) + ".tla"))) {
-        if ((property.isInvariant || request.group(1).equals("THEOREMS")) && listed.add(property.name)) {
-          added.append(property.isInvariant ? "INVARIANT " : "PROPERTY ").append(property.name).append('\n');
+        if (property.isInheritedBy(request) && listed.add(property.name)) {
+          added.append(property.line()).append('\n');
         }
       }
     }
     return added.isEmpty() ? config : config.stripTrailing() + "\n" + added;
+  }
+
+  /**
+   * Returns the lines of a configuration without those that {@link #addedTo} could have added. It searches the plain
+   * text of the theorems, because their module may have a conflict too.
+   */
+  static List<String> removedFrom(String config, Path specDir) throws IOException {
+    Set<String> added = new HashSet<>();
+    for (MatchResult request : REQUEST.matcher(config).results().toList()) {
+      String module = TextFile.readLeniently(specDir.resolve(request.group(2) + ".tla"));
+      THEOREM_ONWARDS.matcher(module).results().flatMap(theorems -> CONJUNCT.matcher(theorems.group()).results())
+          .map(conjunct -> new Conclusion(conjunct.group(2), !conjunct.group(1).isEmpty()))
+          .filter(property -> property.isInheritedBy(request)).forEach(property -> added.add(property.line()));
+    }
+    return config.lines().filter(line -> !added.contains(line)).toList();
   }
 
   private static List<Conclusion> conclusions(Path module) {

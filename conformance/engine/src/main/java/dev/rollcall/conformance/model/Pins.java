@@ -37,12 +37,12 @@ public final class Pins {
 
   /** Returns the expected results by model name; empty if the file does not exist. */
   static ObjectNode read(Path specDir) throws IOException {
-    return read(specDir.resolve(FILE), "check --pin");
+    return readObject(specDir.resolve(FILE));
   }
 
-  /** @param command the command that regenerates the file, for error messages */
-  static ObjectNode read(Path file, String command) throws IOException {
-    String remedy = ". The file is generated: restore it, or delete it and run " + command;
+  /** Reads a generated file that holds a JSON object; empty if the file does not exist. */
+  static ObjectNode readObject(Path file) throws IOException {
+    String remedy = ". " + RequiredFiles.RESTORE;
     try {
       JsonNode all = Files.exists(file) ? JSON.readTree(TextFile.read(file)) : JSON.createObjectNode();
       if (all instanceof ObjectNode byModel) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rollcall.conformance.model.BadManifestException;
+import dev.rollcall.conformance.model.RequiredFiles;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.Outcome.Counterexample;
 import dev.rollcall.conformance.trace.TextFile;
@@ -40,8 +41,8 @@ public final class StoredCounterexamples {
    * @throws BadManifestException if the file is damaged
    */
   public static StoredCounterexamples read(Path specDir) throws IOException {
-    Path file = specDir.resolve("mutants").resolve("counterexamples.json");
-    String remedy = "; restore the file, or delete it and write it again with the command mutants --pin";
+    Path file = specDir.resolve(RequiredFiles.COUNTEREXAMPLES);
+    String remedy = ". " + RequiredFiles.RESTORE;
     try {
       Map<String, List<String>> steps =
           Files.exists(file) ? JSON.readValue(TextFile.read(file), new TypeReference<>() {}) : Map.of();

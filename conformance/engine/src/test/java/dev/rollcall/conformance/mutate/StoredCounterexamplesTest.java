@@ -67,9 +67,9 @@ class StoredCounterexamplesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "null", "[]", "{\"a\": null}", "{\"a\": [null]}", "{\"a\": {}}", "<<<<<<< HEAD"})
-  void a_corrupt_counterexample_file_is_rejected_with_the_command_that_regenerates_it(String text) {
+  void a_corrupt_counterexample_file_is_rejected_with_the_advice_to_restore_it(String text) {
     door.with(FILE, text);
     assertThatThrownBy(() -> StoredCounterexamples.read(door.directory())).isInstanceOf(BadManifestException.class)
-        .hasMessageContainingAll("counterexamples.json", "mutants --pin");
+        .hasMessageContainingAll("counterexamples.json", "restore it");
   }
 }

@@ -69,7 +69,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Manifest manifest = Manifest.read(workspace.specDir());
+    Manifest manifest = workspace.manifest();
     if (list.isWanted()) {
       return ListOption.print(manifest);
     }

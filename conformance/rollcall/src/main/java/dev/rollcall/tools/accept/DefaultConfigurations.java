@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
  * that formula. Stock TLC then checks a property that is added to the theorem before the copy is written again.
  */
 public final class DefaultConfigurations {
-  static final String MARK = "\\* Copy of model ";
   private static final Pattern INHERITED = Pattern.compile("(?m)^\\\\\\* INHERITS THEOREMS OF (\\w+)");
 
   private DefaultConfigurations() {}
@@ -38,7 +37,11 @@ public final class DefaultConfigurations {
 
   /** Returns the default configuration of each module that has a model, whether or not the file exists. */
   public static List<Path> files(Path specDir, Manifest manifest) {
-    return manifest.models().stream().map(model -> specDir.resolve(model.module() + ".cfg")).distinct().toList();
+    return manifest.models().stream().map(model -> file(specDir, model)).distinct().toList();
+  }
+
+  static Path file(Path specDir, Manifest.Model model) {
+    return specDir.resolve(model.module() + ".cfg");
   }
 
   /** Returns the model that a file copies; empty if the file is missing or names no model of the manifest. */
@@ -46,13 +49,13 @@ public final class DefaultConfigurations {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
-    return ConfigFile.text(file).lines().findFirst().filter(line -> line.startsWith(MARK))
-        .flatMap(line -> manifest.model(line.substring(MARK.length())));
+    return ConfigFile.text(file).lines().findFirst().filter(line -> line.startsWith(Configurations.COPY))
+        .flatMap(line -> manifest.model(line.substring(Configurations.COPY.length())));
   }
 
   private static String copy(Path specDir, Manifest.Model model, Configurations configurations) {
     String text = configurations.text(model.cfg());
-    String copy = MARK + model.name() + "\n\\* " + model.about() + "\n\\* Generated: see README.md.\n"
+    String copy = Configurations.COPY + model.name() + "\n\\* " + model.about() + "\n\\* Generated: see README.md.\n"
         + text.stripTrailing() + "\n"
         + INHERITED.matcher(text).results().map(module -> module.group(1) + "Conclusion")
             .filter(name -> ModuleFiles.definition(specDir, model.module(), name).isPresent())

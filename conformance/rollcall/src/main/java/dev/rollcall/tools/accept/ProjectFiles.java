@@ -1,7 +1,9 @@
 package dev.rollcall.tools.accept;
 
 import dev.rollcall.conformance.model.Configurations;
+import dev.rollcall.conformance.model.EvidenceList;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.RequiredFiles;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.report.MessageRow;
 import dev.rollcall.conformance.tlc.TlcMessage;
@@ -18,10 +20,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Lists and writes the generated files of Rollcall's source tree, except the engine's pins and traces. */
 public final class ProjectFiles {
   private static final String FOOTPRINTS = "src/test/resources/footprints";
+  private static final String MEMBERSHIP = FOOTPRINTS + "/membership.txt";
+  private static final String ACTORS = FOOTPRINTS + "/actors.txt";
   private static final String KINDS = FOOTPRINTS + "/kinds.txt";
 
   private final Path specDir;
@@ -38,9 +45,35 @@ public final class ProjectFiles {
     this.witnesses = new WitnessFiles(tracesDir);
   }
 
-  /** Returns false in the archive of the commands, which has the specification but no sources. */
+  /** Returns false in the archive of the commands, which has the specification but no tests. */
   public boolean exist() {
-    return Files.isDirectory(specDir.resolveSibling(FOOTPRINTS));
+    return Files.isDirectory(specDir.resolveSibling("src/test"));
+  }
+
+  /**
+   * Requires the files that {@code --accept} maintains beside the engine's results, if the manifest asks for that. A
+   * model or witness that was never accepted needs none yet.
+   *
+   * @param withTraces whether the directory of the traces is the project's own
+   * @throws BadManifestException if one is missing
+   */
+  public void requireAll(Manifest manifest, boolean withTraces) throws IOException {
+    if (!RequiredFiles.applyTo(specDir)) {
+      return;
+    }
+    Set<EvidenceList.Item> accepted = EvidenceList.read(specDir);
+    Predicate<Manifest.Configured> isAccepted = entry -> accepted.contains(EvidenceList.Item.of(entry));
+    List<Path> files = new ArrayList<>();
+    manifest.models().stream().filter(isAccepted).map(model -> DefaultConfigurations.file(specDir, model)).distinct()
+        .forEach(files::add);
+    if (exist()) {
+      Stream.of(MEMBERSHIP, ACTORS, KINDS).map(specDir::resolveSibling).forEach(files::add);
+    }
+    if (withTraces) {
+      manifest.witnesses().stream().filter(isAccepted).map(witnesses::file).forEach(files::add);
+      Stream.of("README.md", "missed-by-members.txt").map(tracesDir::resolve).forEach(files::add);
+    }
+    RequiredFiles.require(files);
   }
 
   /** Returns the up-to-date text of each generated file that belongs to the scope. */
@@ -59,14 +92,14 @@ public final class ProjectFiles {
 
   /** Returns only the tables of systems that ran completely, because a table needs all their witness traces. */
   Map<Path, String> footprints(Scope scope) throws IOException {
-    Path directory = specDir.resolveSibling(FOOTPRINTS);
     Map<Path, String> texts = new LinkedHashMap<>();
     if (scope.wholeSystems().contains("membership")) {
-      texts.put(directory.resolve("membership.txt"),
+      texts.put(specDir.resolveSibling(MEMBERSHIP),
           FootprintTable.of(new MembershipFactory(), traces(scope, "membership")));
     }
     if (scope.wholeSystems().contains("migration")) {
-      texts.put(directory.resolve("actors.txt"), FootprintTable.of(new MigrationFactory(), traces(scope, "migration")));
+      texts.put(specDir.resolveSibling(ACTORS),
+          FootprintTable.of(new MigrationFactory(), traces(scope, "migration")));
     }
     if (scope.isAll()) {
       texts.put(specDir.resolveSibling(KINDS), String.join("\n", kinds()) + "\n");

@@ -1,5 +1,6 @@
 package dev.rollcall.tools.accept;
 
+import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.trace.TextFile;
@@ -40,7 +41,7 @@ public final class RemainingWork {
 
     for (Path file : DefaultConfigurations.files(specDir, manifest)) {
       if (DefaultConfigurations.original(file, manifest).isEmpty()) {
-        lines.add(file + ": begin it with the line \"" + DefaultConfigurations.MARK + "NAME\", and accept again");
+        lines.add(file + ": begin it with the line \"" + Configurations.COPY + "NAME\", and accept again");
       }
     }
     return lines;

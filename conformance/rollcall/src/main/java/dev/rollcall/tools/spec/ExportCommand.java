@@ -62,7 +62,8 @@ public final class ExportCommand implements Callable<Integer> {
   static final class Kind {
     @Option(names = "--witnesses", required = true,
         description = "Export the witness traces. They replace the committed ones unless --out is given. A "
-            + "committed trace that is still valid is reused; delete it to search for the shortest one again.")
+            + "committed trace that is still valid is reused. To search for the shortest ones again, give an empty "
+            + "directory with --traces.")
     boolean witnesses;
 
     @Option(names = "--covering", required = true, paramLabel = "MODEL",
@@ -125,7 +126,7 @@ public final class ExportCommand implements Callable<Integer> {
       throw new BadInputException("--witnesses and --covering need a directory with a " + Manifest.FILE
           + "; --spec FILE.tla writes covering traces without them");
     }
-    Manifest manifest = Manifest.read(workspace.specDir());
+    Manifest manifest = workspace.manifest();
     return kind.witnesses ? witnesses(manifest) : covering(manifest);
   }
 
@@ -143,8 +144,10 @@ public final class ExportCommand implements Callable<Integer> {
       found.problems().forEach(problem -> System.out.println("FAIL " + witness.name() + ": " + problem));
       all &= found.passed();
     }
+    List<Path> dropped = files.ofDropped(manifest, workspace.specDir());
     for (Path stray : files.strays(manifest.witnesses())) {
-      System.out.println("FAIL " + stray + " belongs to no witness of the manifest; delete it");
+      System.out.println("FAIL " + (dropped.contains(stray)
+          ? stray + " belongs to a dropped witness; verify --accept removes it" : WitnessFiles.describeStray(stray)));
       all = false;
     }
     return Rollcall.exitCode(all);

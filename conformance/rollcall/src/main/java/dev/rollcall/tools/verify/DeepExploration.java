@@ -52,7 +52,7 @@ final class DeepExploration {
 
   /** Explores the selected models of the "deep" set, dividing the given time among them. Returns the exit code. */
   int run(List<String> names, Duration time) throws IOException {
-    Manifest selected = Scope.of(names, Manifest.read(workspace.specDir()), workspace.specDir()).selected();
+    Manifest selected = Scope.of(names, workspace.manifest(), workspace.specDir()).selected();
     List<Manifest.Model> models = selected.models().stream().filter(model -> model.set() == ModelSet.DEEP).toList();
     for (String name : names) {
       if (models.stream().noneMatch(model -> model.name().equals(name) || model.system().equals(name))) {

@@ -61,7 +61,7 @@ final class DiffCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Optional<TlcRun> model = own.model(workspace.spec(), !names.isEmpty(), "MODEL");
-    SpecDiff diff = model.isPresent() ? compare(model.get()) : compare(Manifest.read(workspace.specDir()));
+    SpecDiff diff = model.isPresent() ? compare(model.get()) : compare(workspace.manifest());
     System.out.print(diff.text());
     workspace.write("diff.json", diff);
     System.out.println("Report: " + page(diff));

@@ -61,8 +61,8 @@ final class MembershipPort implements AutoCloseable {
   }
 
   /** Rejects the names and options that do not apply to a port. */
-  static void requireApplicable(ExecOptions exec, List<String> names, Path specDir) {
-    if (names.isEmpty() || !names.stream().allMatch(name -> isOfMembership(name, Manifest.read(specDir)))) {
+  static void requireApplicable(ExecOptions exec, List<String> names, Workspace workspace) {
+    if (names.isEmpty() || !names.stream().allMatch(name -> isOfMembership(name, workspace.manifest()))) {
       throw new BadInputException("--exec needs the specification of the program: name " + SYSTEM
           + " or its models for a port of it, or add --spec FILE.tla");
     }

@@ -10,8 +10,8 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.trace.TraceSource;
-import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.conformance.verify.CodeMutants;
+import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
@@ -85,7 +85,7 @@ final class MutantsCommand implements Callable<Integer> {
     if (pins && (proves || target == MutationTarget.PRODUCTION)) {
       throw new BadInputException("--pin stores what TLC finds in the spec; leave out --prove and --in production");
     }
-    Manifest manifest = Manifest.read(workspace.specDir());
+    Manifest manifest = workspace.manifest();
     List<String> all = Stream.concat(manifest.mutants().stream().map(Manifest.Mutant::name),
         Production.systems().mutants().stream().map(Implementation.Mutant::name)).toList();
     if (list.isWanted()) {

@@ -7,7 +7,7 @@ import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.workspace.ListOption;
-import java.nio.file.Path;
+import dev.rollcall.tools.workspace.Workspace;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
@@ -43,11 +43,11 @@ final class ScopeOptions {
   }
 
   /** @throws BadInputException if a name is unknown, or selects no model of the set */
-  void requireIn(ModelSet set, Path specDir) {
+  void requireIn(ModelSet set, Workspace workspace) {
     if (names.isEmpty()) {
       return;
     }
-    Manifest manifest = Manifest.read(specDir);
+    Manifest manifest = workspace.manifest();
     for (String name : names) {
       ModelSet smallest = Stream.of(ModelSet.values()).filter(each -> Scope.namesIn(manifest, each).contains(name))
           .findFirst().orElseThrow(

@@ -1,7 +1,6 @@
 package dev.rollcall.tools.verify;
 
 import dev.rollcall.conformance.model.BadSpecException;
-import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
@@ -178,7 +177,7 @@ final class VerifyCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     Subject subject = chooseSubject();
     if (scope.wantsList()) {
-      return ScopeOptions.printList(Manifest.read(workspace.specDir()));
+      return ScopeOptions.printList(workspace.manifest());
     }
     refuseConflictingOptions(subject);
     if (set.deep) {
@@ -212,7 +211,7 @@ final class VerifyCommand implements Callable<Integer> {
   }
 
   private Subject port() {
-    MembershipPort.requireApplicable(module.exec, scope.names(), workspace.specDir());
+    MembershipPort.requireApplicable(module.exec, scope.names(), workspace);
     Verdict.ScopeRow program = new Verdict.ScopeRow(scope.names(), List.of(), module.exec.program());
     return new Subject(program, VerifyConsole.HEADLINE, Optional.empty(), stores -> {
       try (MembershipPort port = new MembershipPort(module.exec, workspace, module.own)) {
@@ -242,7 +241,7 @@ final class VerifyCommand implements Callable<Integer> {
       throw new BadInputException("--deep and --accept cannot be combined, because --deep does not check the "
           + "specification");
     }
-    scope.requireIn(set.models(), workspace.spec());
+    scope.requireIn(set.models(), workspace);
   }
 
   /** An interrupted run must not leave the previous run's verdict or report behind. */
@@ -298,6 +297,9 @@ final class VerifyCommand implements Callable<Integer> {
     // The simulator's module depends on this one, so its stage is loaded as a service.
     ServiceLoader.load(SimulationStage.class).forEach(verification::simulating);
     ProjectFiles files = new ProjectFiles(workspace.specDir(), workspace.tracesDir());
+    if (!workspace.isSpecGiven()) {
+      files.requireAll(workspace.manifest(), !workspace.areTracesGiven());
+    }
     List<MessageRow> newKinds = files.newKinds();
     Verdict verdict = accept ? accept(verification, files) : verification.run();
     return verdict.withMessages(Stream.concat(verdict.messages().stream(), newKinds.stream()).toList());
@@ -339,8 +341,6 @@ final class VerifyCommand implements Callable<Integer> {
   private String acceptCommand(ModelSet models) {
     boolean namesOnlySystems = Production.systems().byName().keySet().containsAll(scope.names());
     List<String> names = namesOnlySystems ? scope.names() : List.of();
-    return "scripts/verify" + (models == ModelSet.STANDARD ? "" : " --" + models) + " --accept" + workspace.specOption()
-        + workspace.tracesOption() + workspace.outOption()
-        + names.stream().map(name -> " " + name).collect(Collectors.joining());
+    return workspace.acceptCommand(models) + names.stream().map(name -> " " + name).collect(Collectors.joining());
   }
 }

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify.jobs;
 import dev.rollcall.conformance.model.Claims;
 import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.model.EvidenceList;
 import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  */
 public final class CacheKeys {
   /** The files that {@code --accept} writes. They are not part of any key, because no job's result depends on them. */
-  private static final Set<String> RECORDED = Set.of(Pins.FILE, Claims.FILE, Definitions.FILE);
+  private static final Set<String> RECORDED = Set.of(Pins.FILE, Claims.FILE, Definitions.FILE, EvidenceList.FILE);
 
   private final Path specDir;
   private final String tlc;

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class WatchedInputs {
   /** Excludes hidden files, such as an editor's locks. */
   private static final Pattern INPUT = Pattern.compile("[^.].*\\.(tla|cfgs|mutant)"
-      + "|(models|pins|claims|definitions|counterexamples)\\.json|missed-by-.*\\.txt");
+      + "|(models|pins|claims|definitions|counterexamples)\\.json|(evidence|missed-by-.*)\\.txt");
 
   private final Path specDir;
   private final WitnessFiles witnesses;

@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.verify.plan;
 
+import dev.rollcall.conformance.model.EvidenceList;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.trace.ItfReader;
@@ -28,7 +29,11 @@ public final class WitnessFiles {
   }
 
   public Path file(Manifest.Witness witness) {
-    return directory.resolve(witness.name() + ItfWriter.SUFFIX);
+    return file(witness.name());
+  }
+
+  private Path file(String witness) {
+    return directory.resolve(witness + ItfWriter.SUFFIX);
   }
 
   /**
@@ -76,6 +81,18 @@ public final class WitnessFiles {
     List<Path> strays = new ArrayList<>(TraceFiles.in(directory));
     witnesses.forEach(witness -> strays.remove(file(witness)));
     return strays;
+  }
+
+  /** Returns the strays whose witnesses were accepted, and have since been dropped from the manifest. */
+  public List<Path> ofDropped(Manifest manifest, Path specDir) throws IOException {
+    List<Path> accepted = EvidenceList.read(specDir).stream().filter(EvidenceList.Item::isWitness)
+        .map(witness -> file(witness.name())).toList();
+    return strays(manifest.witnesses()).stream().filter(accepted::contains).toList();
+  }
+
+  public static String describeStray(Path stray) {
+    return stray + " belongs to no witness of the manifest. List it in " + Manifest.FILE
+        + ", from which a merge may have dropped it, or keep the file in another directory";
   }
 
   public static String text(Manifest.Witness witness, Trace trace) {

@@ -1,0 +1,61 @@
+package dev.rollcall.conformance.model;
+
+import dev.rollcall.conformance.trace.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Refuses a spec whose generated files are missing, if its manifest sets {@code filesMustBeIntact}. These files record
+ * what was accepted, so a run without them would pass a weaker spec, and {@code --accept} could not list what changed.
+ * Stateless.
+ */
+public final class RequiredFiles {
+  public static final String COUNTEREXAMPLES = "mutants/counterexamples.json";
+  /** The remedy for a damaged generated file. Writing it anew would lose the record of what was accepted. */
+  public static final String RESTORE = "The file is generated: restore it from version control";
+  static final String FIELD = "filesMustBeIntact";
+  /** A search of the text also finds the field in a manifest that has conflict markers. */
+  private static final Pattern IS_SET = Pattern.compile("\"" + FIELD + "\"\\s*:\\s*true");
+
+  private RequiredFiles() {}
+
+  /** Returns whether the manifest sets the field. Without a readable manifest, it does not. */
+  public static boolean applyTo(Path specDir) {
+    try {
+      return IS_SET.matcher(TextFile.read(specDir.resolve(Manifest.FILE))).find();
+    } catch (IOException e) {
+      return false; // Reading the manifest reports this.
+    }
+  }
+
+  /** Returns the files in which {@code --accept} records its results for every manifest. */
+  static List<Path> results(Path specDir) {
+    return Stream.of(Pins.FILE, Claims.FILE, Definitions.FILE, COUNTEREXAMPLES).map(specDir::resolve).toList();
+  }
+
+  /** Requires the generated files of the engine, except for the witness traces. */
+  static void requireIn(Path specDir) {
+    if (applyTo(specDir)) {
+      List<Path> files = new ArrayList<>(results(specDir));
+      files.add(specDir.resolve(EvidenceList.FILE));
+      require(files);
+    }
+  }
+
+  /** @throws BadManifestException if any of the files is missing; the message lists all that are */
+  public static void require(List<Path> files) {
+    String missing = files.stream().filter(file -> !Files.isRegularFile(file)).map(file -> file.normalize().toString())
+        .collect(Collectors.joining(" "));
+    if (!missing.isEmpty()) {
+      throw new BadManifestException(List.of("missing: " + missing,
+          "A run needs every generated file, because it compares its results with those that were accepted.",
+          "Restore them from version control, as with: git checkout HEAD -- " + missing));
+    }
+  }
+}
