@@ -213,6 +213,19 @@ public final class ItfReader implements TraceStream {
     return states.unmatched();
   }
 
+  /**
+   * Reads the remaining states, and checks that each has a record where {@link ItfOptions#params} says. An ordinary
+   * read takes any other value for a step without parameters.
+   *
+   * @throws TraceFormatException at the first state that has none
+   */
+  public void requireParams() {
+    states.requireParams();
+    while (hasNext()) {
+      next();
+    }
+  }
+
   @Override
   public String name() {
     return text.name;

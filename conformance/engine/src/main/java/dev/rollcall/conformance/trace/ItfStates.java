@@ -31,6 +31,7 @@ final class ItfStates {
   private Set<String> vars = Set.of();
   private long firstIndex;
   private int position;
+  private boolean requiresParams;
   private Step step;
   private Optional<SortedSet<String>> enabled;
 
@@ -76,6 +77,11 @@ final class ItfStates {
     return Set.copyOf(unmatched);
   }
 
+  /** From now on, fails on a state that has no record in the field of the parameters. */
+  void requireParams() {
+    requiresParams = true;
+  }
+
   private void declare(Collection<String> names) {
     unmatched.removeAll(names);
     vars = names.stream()
@@ -110,6 +116,9 @@ final class ItfStates {
     unmatched.removeIf(path -> StatePaths.find(fields, path).isPresent());
     if (position > 0) {
       step = stepFields.step(fields, in).orElse(step);
+      if (requiresParams) {
+        stepFields.checkParams(fields, in);
+      }
     }
     fields.keySet().removeAll(ignored);
     Map<String, Value> values = complete(fields);
@@ -253,6 +262,19 @@ final class ItfStates {
               fields.get(names.getKey()).toString(), picked(fieldsOf(fields.get(names.getValue())))));
     }
 
+    void checkParams(Map<String, Value> fields, ItfInput in) {
+      Optional<Value> params = StatePaths.find(fields, given.params());
+      // In TLA+, the empty record is also the empty function and the empty tuple.
+      if (params.filter(value -> value instanceof Value.Rec
+          || (value instanceof Value.Seq || value instanceof Value.Fun) && value.parts().isEmpty()).isEmpty()) {
+        in.inside("variable " + given.params());
+        throw in.fail(
+            "the parameters cannot be read from " + params.map(Value::describe).orElse("it: the state does not set it"),
+            "Give --params-from a variable, or a path such as s.args, that holds a record with a field for each "
+                + "parameter");
+      }
+    }
+
     private static Step step(Value action, Value params, ItfInput in) {
       if (action instanceof Value.Str name) {
         return new Step(name.value(), new Picks(fieldsOf(params)));
@@ -267,6 +289,7 @@ final class ItfStates {
               fields.putAll(record.fields());
             }
           }
+          fieldsOf(params).forEach(fields::putIfAbsent);
           return new Step(name.value(), new Picks(fields));
         }
       }

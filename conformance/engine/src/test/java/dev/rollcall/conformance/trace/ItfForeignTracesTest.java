@@ -216,6 +216,14 @@ class ItfForeignTracesTest {
   }
 
   @Test
+  void parameters_from_a_separate_variable_are_also_read_if_the_action_is_a_record(@TempDir Path folder)
+      throws IOException {
+    String states = "{\"x\": 0, \"last\": \"\"}, {\"x\": 4, \"last\": {\"tag\": \"Add\"}, \"with\": {\"n\": 4}}";
+    assertThat(read(folder, ItfOptions.DEFAULT.actionFrom("last", "with"), states).get(1).step())
+        .isEqualTo("Add(n = 4)");
+  }
+
+  @Test
   void an_invalid_or_missing_action_variable_is_reported_by_name(@TempDir Path folder) {
     assertThatThrownBy(
         () -> read(folder, ItfOptions.DEFAULT.actionFrom("last"), "{\"x\": 0, \"last\": 0}, {\"x\": 1, \"last\": 3}"))

@@ -37,7 +37,8 @@ final class OptionGroups {
           SPEC,
           new Group("Distributed checking", "--distributed --local-workers --worker-heap --host --port --patience")),
       "explore", List.of(new Group("What to check", "--list --skip --mutant --workers"), PROGRAM, SPEC),
-      "replay", List.of(new Group("Reading traces", "--system --action-from --ignore --limit"), STORE, PROGRAM, SPEC),
+      "replay", List.of(
+          new Group("Reading traces", "--system --action-from --params-from --ignore --limit"), STORE, PROGRAM, SPEC),
       "report", List.of(new Group("Schedules and journals", "--without --votes"), PROGRAM, SPEC),
       "validate", List.of(
           new Group("Following a live cluster", CLUSTER.options() + " --time"),

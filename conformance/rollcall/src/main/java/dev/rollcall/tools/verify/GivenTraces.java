@@ -84,9 +84,16 @@ final class GivenTraces {
   TraceSource source(Path file) throws IOException {
     if (!TlcDump.isDump(file)) {
       match(file);
+      if (!options.params().isEmpty()) {
+        // Otherwise the program would be blamed for a step that it was sent without parameters.
+        try (ItfReader trace = open(file, options)) {
+          trace.requireParams();
+        }
+      }
       return TraceSource.file(file, options, limits);
     } else if (!options.action().isEmpty()) {
-      throw new BadInputException(file + " is from TLC's -dumpTrace json, which names the actions: omit --action-from");
+      throw new BadInputException(file + " is from TLC's -dumpTrace json, which names the actions: omit --action-from"
+          + (options.params().isEmpty() ? "" : " and --params-from"));
     }
     TlcDump dump = TlcDump.read(file, limits);
     unmatched.removeAll(dump.initial().vars().keySet());
@@ -106,11 +113,14 @@ final class GivenTraces {
       // Here the action is only looked for. Reading it would fail if it is missing.
       ItfOptions names = ItfOptions.DEFAULT.ignoring(unmatched.toArray(String[]::new))
           .ignoring(options.ignored().toArray(String[]::new));
-      try (
-          ItfReader trace = ItfReader.open(file.toString(), () -> TextFile.open(file, Long.MAX_VALUE), limits, names)) {
+      try (ItfReader trace = open(file, names)) {
         unmatched.retainAll(trace.unmatchedOptions());
       }
     }
+  }
+
+  private ItfReader open(Path file, ItfOptions reading) throws IOException {
+    return ItfReader.open(file.toString(), () -> TextFile.open(file, Long.MAX_VALUE), limits, reading);
   }
 
   /** Like an ignored variable, an ignored path also removes the lists of enabled steps. */

@@ -56,6 +56,40 @@ class ReplayOptionsTest {
     assertThat(run.out().contains("FAIL")).isEqualTo(exit == 1);
   }
 
+  private Path traceWithArguments(String args, int b) throws IOException {
+    return Files.writeString(temp.resolve("args.itf.json"), """
+        {"vars": ["count", "did", "args"], "states": [
+          {"Max": 2, "count": {"a": 0, "b": 0}, "did": "init", "args": 0},
+          {"count": {"a": 1, "b": %d}, "did": "Up", "args": %s}]}""".formatted(b, args));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      {"n": "a"}         | 0 | args    | 0 | ok   1 trace, 1 step
+      {"n": "a"}         | 7 | args    | 1 | --action-from did --params-from args
+      {"up": {"n": "a"}} | 0 | args.up --ignore args | 0 | ok   1 trace, 1 step
+      []                 | 0 | args    | 1 | count
+      {"n": "a"}         | 0 | arg     | 2 | state 1, variable arg: the parameters cannot be read from it: the state
+      3                  | 0 | args    | 2 | cannot be read from the number 3. Give --params-from a variable
+      ["a"]              | 0 | args    | 2 | state 1, variable args: the parameters cannot be read from
+      {"n": "a"}         | 0 | args --ignore args | 2 | omit that --ignore
+      """)
+  void the_parameters_may_be_a_record_in_a_separate_variable(String args, int b, String from, int exit, String text)
+      throws IOException {
+    CommandRun run = replay(traceWithArguments(args, b), "--action-from did --params-from " + from);
+
+    assertThat(run.out() + run.err()).contains(text);
+    assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(exit);
+  }
+
+  @Test
+  void the_variable_of_the_parameters_is_rejected_without_that_of_the_action() throws IOException {
+    CommandRun run = replay(traceWithArguments("{}", 0), "--params-from args");
+
+    assertThat(run.err()).contains("--params-from needs --action-from");
+    assertThat(run.exit()).isEqualTo(2);
+  }
+
   @Test
   void an_option_may_apply_to_only_some_of_the_traces() throws IOException {
     Path other = Files.writeString(temp.resolve("other.itf.json"),
