@@ -182,7 +182,12 @@ public final class Replayer {
     }
 
     private Map<String, Value> params(SystemUnderTest system) {
-      if (!state.hasAction()) {
+      if (!state.hasAction() && state.params() instanceof Picks) {
+        // Picks show that the tool did record the step, so the advice below would not help.
+        throw new UnreplayableTraceException("the action that leads here has an empty name. With --mbt, Quint writes"
+            + " that for a branch of any { ... } that calls no named action. Name the branch: move it into an action"
+            + " of its own, and generate the trace again. If a variable holds the name, set it in every branch");
+      } else if (!state.hasAction()) {
         throw new UnreplayableTraceException(
             "the trace does not name the action that leads here. Quint names it if it runs with --mbt. For Apalache,"
                 + " keep it in a variable of the spec, and give that to "

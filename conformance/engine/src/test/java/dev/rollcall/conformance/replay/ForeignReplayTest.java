@@ -87,6 +87,13 @@ class ForeignReplayTest {
   }
 
   @Test
+  void an_empty_action_name_gets_the_advice_to_name_the_branch() {
+    assertThatThrownBy(() -> replay(ItfOptions.DEFAULT, HEAD + on(12, PICKS).replace("switchOn", "") + "]}"))
+        .isInstanceOf(UnreplayableTraceException.class)
+        .hasMessageContainingAll("state 1: the action that leads here has an empty name", "Name the branch");
+  }
+
+  @Test
   void a_quint_trace_still_replays_after_it_is_read_and_rewritten() throws IOException {
     Path file = Files.writeString(folder.resolve("quint.itf.json"), HEAD + on(12, PICKS) + "]}");
     Path copy = folder.resolve("copy.itf.json");
