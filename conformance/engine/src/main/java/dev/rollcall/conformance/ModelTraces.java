@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
  */
 final class ModelTraces {
   private final CoveringTraces covering = new CoveringTraces();
+  private final CheckResult result;
   private final CoveringSuite suite;
   private final TraceHeader header;
   private final SystemUnderTest.Factory factory;
@@ -45,7 +46,7 @@ final class ModelTraces {
     this.failures = failures;
     // With several workers, the traces would differ from run to run.
     TlcRun run = progress.run().withWorkers(1).withSets(conformance.factory().sets());
-    CheckResult result = covering.explore(run);
+    result = covering.explore(run);
     if (!result.passed()) {
       throw conformance.error(List.of(conformance.modelFailure(result, failures)));
     }
@@ -63,6 +64,10 @@ final class ModelTraces {
   /** Returns a replayer that tries each of the model's steps in the states where the spec disables it. */
   Replayer replayer() {
     return new Replayer(factory, offered).assumingUnobserved();
+  }
+
+  CheckResult result() {
+    return result;
   }
 
   CoveringSuite suite() {

@@ -5,6 +5,7 @@ import dev.rollcall.conformance.explore.graph.CoveringSuite;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.trace.TraceSource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,11 +80,12 @@ sealed interface SharedCheck {
       }
     }
     Set<String> neverTaken = coverage.missing(actions);
-    if (conformance.actionGaps(neverTaken, action -> true).isEmpty()) {
+    CheckResult checked = model.result();
+    if (conformance.actionGaps(neverTaken, checked, action -> true).isEmpty()) {
       CoveringSuite suite = model.suite();
       System.out.printf(Locale.ROOT, "%s conforms: %,d states and %,d transitions, replayed in %,d traces%n",
           conformance.run().model(), suite.graph().states(), suite.graph().edges(), suite.walks().size());
     }
-    return new Passed(coverage.counts().keySet(), selected -> conformance.actionGaps(neverTaken, selected));
+    return new Passed(coverage.counts().keySet(), selected -> conformance.actionGaps(neverTaken, checked, selected));
   }
 }

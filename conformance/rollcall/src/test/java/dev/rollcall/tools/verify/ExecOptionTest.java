@@ -93,7 +93,9 @@ class ExecOptionTest {
     CommandRun run = run("explore", "none", "--cfg", cfg);
 
     assertThat(run.exit()).isEqualTo(1);
-    assertThat(run.out()).contains("FAIL One", "never takes Clear", "--rare Clear");
+    assertThat(run.out()).contains("FAIL One",
+        "the model One never takes Clear: no reachable state allows it with Max = 1", "One.cfg", "--rare Clear")
+        .doesNotContain("the program never takes", "larger bounds");
     assertThat(run("explore", "none", "--cfg", cfg, "--rare", "Clear").out()).contains("ok   One",
         "never taken in this model: Clear");
   }
