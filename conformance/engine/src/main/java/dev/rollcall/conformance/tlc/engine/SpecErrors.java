@@ -2,6 +2,7 @@ package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
+import dev.rollcall.conformance.tlc.PlusCal;
 import dev.rollcall.conformance.tlc.SyntaxErrors;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Remedy;
@@ -34,6 +35,9 @@ public final class SpecErrors {
       "\nIf you wrote an expression, define it in the module, as Def == ..., and name it in the configuration, as in "
           + "N <- Def or INVARIANT Def. A configuration allows only names, natural numbers, strings, Booleans and sets "
           + "of these.";
+  /** The errors that a missing definition or variable causes, in a module or in the configuration. */
+  private static final Pattern UNDEFINED = Pattern.compile("Unknown operator|not a legal target of a substitution|"
+      + UNDEFINED_IN_CONFIG + "|with the undefined identifier|does not appear in the spec");
   /** The parser announces each file. Newer versions append its URL. */
   private static final Pattern PARSING = Pattern.compile("(?m)^Parsing file (.+?\\.tla)(?: \\(.*\\))?$");
   private static final Pattern UNPARSED = Pattern.compile("Could not parse module (\\w+)");
@@ -48,8 +52,19 @@ public final class SpecErrors {
   /** Describes an error that occurred before any state was computed. */
   public static SpecError whileLoading(TlcRun run, Throwable error, String output) {
     SpecError found = located(run, error, output);
+    String translation = UNDEFINED.matcher(found.message()).find() ? translationAdvice(output) : "";
+    if (!translation.isEmpty()) {
+      return withRemedy(RunSets.explain(found, run), translation);
+    }
     boolean mayBeExpression = EXPRESSION_IN_CONFIG.matcher(found.message()).find();
     return RunSets.explain(mayBeExpression ? withRemedy(found, NO_EXPRESSIONS) : found, run);
+  }
+
+  /** Returns the advice for each parsed module that has PlusCal without a translation. */
+  private static String translationAdvice(String output) {
+    return PARSING.matcher(output).results().map(file -> Path.of(file.group(1))).distinct()
+        .flatMap(module -> PlusCal.adviceFor(module).stream()).map(advice -> "\n" + advice)
+        .collect(Collectors.joining());
   }
 
   private static SpecError located(TlcRun run, Throwable error, String output) {
