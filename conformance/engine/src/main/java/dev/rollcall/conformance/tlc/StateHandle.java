@@ -59,4 +59,14 @@ public interface StateHandle {
   default Map<String, Boolean> guards(ActionLabel step, Predicate<String> isWanted) {
     return Map.of();
   }
+
+  /**
+   * Returns those {@link #guards} that only select a branch, such as {@code P} and {@code ~P} in two disjuncts. A guard
+   * maps to true if it is false in this state, and for that reason another branch is taken.
+   *
+   * @param steps steps from {@link #offered}, which together count as one step
+   */
+  default Map<String, Boolean> branchConditions(List<ActionLabel> steps) {
+    return Map.of();
+  }
 }

@@ -17,12 +17,14 @@ import java.util.Set;
  * step. An implementation could omit an untested guard and still pass. Not thread-safe.
  *
  * <p>A condition does not count as a guard if it mentions a primed variable, or is part of a CASE or a universal
- * quantifier that does.
+ * quantifier that does. A condition that only selects a branch is tested once it makes a step take another branch.
  */
 public final class GuardCoverage {
-  /** For each action and guard, whether it was ever the only false guard of a refused step. */
+  /** For each action and guard, whether it was tested. */
   private final Map<String, Map<String, Boolean>> isTried = new HashMap<>();
   private final Map<ActionLabel, ActionInstance> asked = new HashMap<>();
+  /** The conditions that only select a branch. Most steps have none, and so need no evaluation where enabled. */
+  private final Map<List<ActionLabel>, Set<String>> branchConditions = new HashMap<>();
 
   /**
    * Maps each implementation call to the corresponding spec steps in this state, whether enabled or not. Also registers
@@ -50,6 +52,26 @@ public final class GuardCoverage {
         labels.entrySet().stream().map(state -> soleGuards(state.getKey(), state.getValue())).toList();
     sole.get(0).stream().filter(guard -> sole.stream().allMatch(other -> other.contains(guard)))
         .forEach(guard -> isTried.get(action).put(guard, true));
+  }
+
+  /**
+   * Records the branch that a step takes. It covers a condition that selects it in every possible current state.
+   *
+   * @param labels for each such state, the spec's steps that correspond to the request, whether enabled or not
+   */
+  public void branched(String action, Map<StateHandle, List<ActionLabel>> labels) {
+    Map<String, Boolean> known = isTried.computeIfAbsent(action, any -> new HashMap<>());
+    Set<String> untried = new HashSet<>();
+    labels.forEach((state, steps) -> untried
+        .addAll(branchConditions.computeIfAbsent(steps, unseen -> state.branchConditions(steps).keySet())));
+    untried.removeIf(guard -> known.getOrDefault(guard, false));
+    labels.forEach((state, steps) -> {
+      if (!untried.isEmpty()) {
+        Map<String, Boolean> selects = state.branchConditions(steps);
+        untried.removeIf(guard -> !selects.getOrDefault(guard, false));
+      }
+    });
+    untried.forEach(guard -> known.put(guard, true));
   }
 
   private Set<String> soleGuards(StateHandle state, List<ActionLabel> labels) {

@@ -100,7 +100,11 @@ public final class StateTracker {
     Set<ActionInstance> steps = new LinkedHashSet<>();
     from.states().values().forEach(each -> steps.addAll(allowed(system, each).keySet()));
     Set<ActionInstance> offered = new LinkedHashSet<>();
-    from.states().values().forEach(each -> offered.addAll(offered(system, each).keySet()));
+    Map<StateHandle, Map<ActionInstance, List<ActionLabel>>> labels = new LinkedHashMap<>();
+    from.states().values().forEach(each -> labels.put(each.state, offered(system, each)));
+    labels.values().forEach(each -> offered.addAll(each.keySet()));
+    guards.ifPresent(coverage -> steps.forEach(step -> coverage.branched(step.action(), labels.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().getOrDefault(step, List.of()))))));
     if (triesRefusals) {
       steps.addAll(system.instances());
       steps.addAll(factory.takesChoices() ? List.of() : ActionInstance.unlisted(system, offered));

@@ -250,7 +250,7 @@ final class GuardReader {
   }
 
   /** Like {@link #unwrapped}, but also replaces an operator's parameter with the actual argument. */
-  private Scoped resolved(Scoped at, TLCState state) {
+  Scoped resolved(Scoped at, TLCState state) {
     Scoped inner = unwrapped(at, state);
     return inner.formula instanceof OpApplNode use && inner.names.lookup(use.getOperator()) instanceof LazyValue given
         ? resolved(new Scoped(given.expr, given.con), state) : inner;

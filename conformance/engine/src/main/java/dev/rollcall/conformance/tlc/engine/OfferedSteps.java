@@ -50,6 +50,8 @@ final class OfferedSteps {
   /** The depth limit for expanding nested connectives. It stops infinite recursion. */
   private static final int MAX_DEPTH = 12;
   private static final int MAX_TEXT = 80;
+  /** The start of the text of TRUE. PlusCal translates skip to it, and it is not a guard. */
+  static final String SKIP = "TRUE (";
 
   private final FastTool tool;
   private final SourceText source;
@@ -186,6 +188,11 @@ final class OfferedSteps {
     return all.guards;
   }
 
+  /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#branchConditions}. */
+  synchronized Map<String, Boolean> branchConditions(List<Offer> offers, TLCState state) {
+    return new BranchConditions(reader, this::cachedText, state).of(offers);
+  }
+
   /**
    * The result of evaluating a formula's guards in a state.
    *
@@ -267,9 +274,8 @@ final class OfferedSteps {
     }
 
     private GuardResult guard(String prefix, Scoped at, BooleanSupplier holds) {
-      String text = prefix + texts.computeIfAbsent(at.formula().getLocation(), any -> text(at.formula()));
-      if (text.startsWith("TRUE (")) {
-        // PlusCal translates skip to TRUE, which is not a guard.
+      String text = prefix + cachedText(at.formula());
+      if (text.startsWith(SKIP)) {
         return GuardResult.HOLDS;
       }
       guards.put(text, false);
@@ -290,6 +296,10 @@ final class OfferedSteps {
         return GuardResult.HOLDS;
       }
     }
+  }
+
+  private String cachedText(SemanticNode guard) {
+    return texts.computeIfAbsent(guard.getLocation(), any -> text(guard));
   }
 
   private String text(SemanticNode guard) {

@@ -94,6 +94,12 @@ final class TlcStateHandle implements StateHandle {
   }
 
   @Override
+  public Map<String, Boolean> branchConditions(List<ActionLabel> steps) {
+    return actions.offered().branchConditions(
+        steps.stream().flatMap(step -> offers().offers().getOrDefault(step, List.of()).stream()).toList(), state);
+  }
+
+  @Override
   public List<Map<String, Value>> choices(ActionLabel step, Optional<StateHandle> to) {
     TLCState next = to.map(handle -> ((TlcStateHandle) handle).state).orElse(TLCState.Empty);
     Predicate<ActionLabel> isStep = each -> each.action().equals(step.action()) && each.params().equals(step.params());
