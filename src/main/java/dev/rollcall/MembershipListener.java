@@ -14,7 +14,8 @@ package dev.rollcall;
  *
  * <p>Each membership change is delivered once, in order, with the resulting view: first {@link #viewChanged}, then
  * {@link #changed}, then {@link #joined}, {@link #left} or {@link #failed}. When a process has left or failed, discard
- * any state kept for it, such as a connection, even if its node is back in the view.
+ * any state kept for it, such as a connection, even if its node is back in the view. A listener that falls far behind
+ * {@linkplain #missed misses events}.
  *
  * <p>The store retains the latest 1,000 changes, and members of earlier releases do not record theirs. If changes are
  * missing, the member derives them by comparing views. Several changes are then delivered with the later view, and a
