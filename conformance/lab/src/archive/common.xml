@@ -46,6 +46,20 @@
         <include>conformance/*/README.md</include>
       </includes>
     </fileSet>
+    <!-- What the pages for applications and operators link to: the library's sources, and the samples. -->
+    <fileSet>
+      <directory>${maven.multiModuleProjectDirectory}</directory>
+      <outputDirectory>/</outputDirectory>
+      <includes>
+        <include>src/main/java/**</include>
+        <include>src/test/java/dev/rollcall/example/**</include>
+        <include>src/it/service/**</include>
+        <include>src/it/three-members/**</include>
+        <include>conformance/lab/src/main/java/dev/rollcall/tools/history/Guarantee.java</include>
+        <include>conformance/lab/src/test/resources/api/rollcall-conformance-types.txt</include>
+      </includes>
+      <excludes><exclude>src/it/*/target/**</exclude></excludes>
+    </fileSet>
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}</directory>
       <outputDirectory>/</outputDirectory>

@@ -85,8 +85,13 @@ public class LinksTest {
 
   /** Returns each broken link as "page: target". */
   private static List<String> broken(Path root) throws IOException {
+    return broken(root, pages(root));
+  }
+
+  /** Returns each broken link of these pages as "page: target", with the page's path relative to the root. */
+  public static List<String> broken(Path root, List<Path> pages) throws IOException {
     List<String> broken = new ArrayList<>();
-    for (Path page : pages(root)) {
+    for (Path page : pages) {
       String prose = CODE.matcher(withoutCodeBlocks(page)).replaceAll("");
       for (MatchResult link : LINK.matcher(prose).results().toList()) {
         URI target = URI.create(link.group(1) == null ? link.group(2) : link.group(1));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.TestProcesses;
 import dev.rollcall.conformance.report.Checkout;
+import dev.rollcall.repository.LinksTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
@@ -253,14 +255,27 @@ class ArchiveIT {
     }
   }
 
+  /** The pages are those that the manual's index lists under "Using the library", and the sample service's. */
   @Test
-  void the_archive_has_the_runtime_files_but_no_sources_or_test_libraries() throws IOException {
+  void the_links_of_the_pages_for_applications_and_operators_resolve() throws IOException {
+    Path index = home.resolve("docs/README.md");
+    String section = Files.readString(index).split("## Using the library\n", 2)[1].split("\n## ", 2)[0];
+    List<Path> pages = new ArrayList<>(List.of(index, home.resolve("src/it/service/README.md")));
+    Pattern.compile("\\]\\(([^)#]+\\.md)").matcher(section).results()
+        .forEach(link -> pages.add(index.resolveSibling(link.group(1))));
+    assertThat(pages).contains(index.resolveSibling("members.md"), index.resolveSibling("troubleshooting.md"));
+    assertThat(LinksTest.broken(home, pages)).as("links to files that src/archive/common.xml must include").isEmpty();
+  }
+
+  @Test
+  void the_archive_has_runtime_files_and_sources_but_no_build_output_or_test_libraries() throws IOException {
     assertThat(Files.size(archive)).isBetween(20 * MEGABYTE, 70 * MEGABYTE);
     assertThat(home).isDirectoryContaining("glob:**/LICENSE").isDirectoryContaining("glob:**/README.md");
     try (Stream<Path> files = Files.walk(home)) {
       assertThat(files.map(file -> home.relativize(file).toString()))
-          .contains("tla/models.json", "docs/deploying.md", "lib/z3/com/microsoft/z3/linux/amd64/libz3.so")
-          .noneMatch(file -> file.endsWith(".java") || file.endsWith(".dll") || file.contains("junit"));
+          .contains("tla/models.json", "docs/deploying.md", "lib/z3/com/microsoft/z3/linux/amd64/libz3.so",
+              "src/main/java/module-info.java")
+          .noneMatch(file -> file.contains("/target/") || file.endsWith(".dll") || file.contains("junit"));
     }
   }
 }
