@@ -26,7 +26,7 @@
  *   <dt>{@code SettingsMismatchException}, {@code DamagedValueException}, {@code UnsupportedFormatException},
  *       {@code StoreClosedException}, {@code ClientMissingException}, {@code DirectoryMissingException},
  *       {@code StoreRefusedException}, {@code IOException}, {@code UnknownHostException}
- *   <dd>Do not retry until the cause in the message has been repaired.
+ *   <dd>Do not retry until the cause in the message is gone.
  *   <dt>{@code IllegalArgumentException}, {@code NullPointerException}, {@code IndexOutOfBoundsException},
  *       {@code NoSuchElementException}, {@code ClassCastException}, {@code UnsupportedOperationException}
  *   <dd>Fix the program.

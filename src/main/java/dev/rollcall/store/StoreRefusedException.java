@@ -1,8 +1,9 @@
 package dev.rollcall.store;
 
 /**
- * Thrown when the store answers with an error that lasts until an operator acts, for example because the database is
- * locked or requires a tenant. Nothing was applied. A retry is safe, but fails until the cause has been repaired.
+ * Thrown when the store answers with an error that a retry does not resolve, for example because the database is locked
+ * or requires a tenant. Nothing was applied. A retry is safe, but fails while the cause lasts. Most causes need an
+ * operator, but the lock of a restore or of a switch to a standby ends with that operation.
  */
 public final class StoreRefusedException extends StoreUnavailableException {
   private static final long serialVersionUID = 1L;

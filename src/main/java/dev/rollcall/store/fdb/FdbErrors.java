@@ -106,7 +106,7 @@ enum FdbErrors {
     MISUSE
   }
 
-  /** The errors that last until an operator acts. */
+  /** The errors that last until an operator acts, or an operation such as a restore ends. */
   private static final Set<FdbErrors> PERMANENT = EnumSet.of(DATABASE_LOCKED, STORAGE_QUOTA_EXCEEDED,
       TRANSACTION_REJECTED_RANGE_LOCKED, PERMISSION_DENIED, TENANT_NAME_REQUIRED, TENANT_NOT_FOUND, TENANTS_DISABLED,
       ILLEGAL_TENANT_ACCESS, TENANT_REMOVED, TENANT_LOCKED);

@@ -31,12 +31,19 @@ public interface StoreDiagnosis extends AutoCloseable {
   default String describe(Throwable outage, String advice) {
     String failure = outage.getMessage() + advice;
     if (outage instanceof StoreRefusedException) {
-      return "the store refuses the request: " + failure + System.lineSeparator()
-          + "  The store answers, and this error is the cause. It lasts until an operator repairs it, or you use "
-          + "another database.";
+      return "the store refuses the request: " + failure + System.lineSeparator() + "  " + remedy(failure);
     }
     return Stream.concat(Stream.of("the store cannot be reached: " + failure), findings().stream())
         .collect(Collectors.joining(System.lineSeparator() + "  "));
+  }
+
+  /** A lock, FoundationDB's error 1038, often needs no repair, and removing it can harm a restore or a standby. */
+  private static String remedy(String refusal) {
+    if (refusal.contains("(1038)")) {
+      return "The store answers, but is locked. If a restore or a switch of fdbdr is running, wait until it ends. "
+          + "A standby is locked on purpose, so use the active database.";
+    }
+    return "The store answers, and this error is the cause. Remove that cause, or use another database.";
   }
 
   /**

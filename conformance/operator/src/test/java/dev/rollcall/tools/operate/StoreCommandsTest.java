@@ -9,6 +9,7 @@ import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.FaultScript;
 import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.cli.CommandRun;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +56,16 @@ class StoreCommandsTest {
     }), (command + " --cluster orders").split(" "));
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: the store refuses the request: a tenant is required")
-        .doesNotContain("cannot be reached", DiagnosedStores.FINDING);
+        .doesNotContain("cannot be reached", "locked", DiagnosedStores.FINDING);
+  }
+
+  @Test
+  void a_locked_database_is_not_reported_as_needing_a_repair() {
+    CommandRun run = world.run(new DiagnosedStores(location -> {
+      throw new StoreRefusedException("get: FoundationDB: Database is locked (1038)", new IllegalStateException());
+    }), "status", "--cluster", "orders");
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).startsWith("error: the store refuses the request: ").contains("restore", "fdbdr", "standby")
+        .doesNotContain("repair");
   }
 }
