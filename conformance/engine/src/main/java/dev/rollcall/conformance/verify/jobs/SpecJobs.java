@@ -121,8 +121,8 @@ public final class SpecJobs {
     return new JobFindings.Recheck(
         UnpatchedTlc.difference(ModelCheck.runOf(files.specDir(), model, progress), patched).stream()
             .map(difference -> MISCONFIGURED.ofModel(model.name(), difference
-                + "\nif the model depends on a bug that docs/tool-limits.md lists as corrected, avoid that "
-                + "construct; otherwise report this as a bug of the engine"))
+                + "\nif the model depends on a bug of TLC that the engine corrects, avoid that construct; the Javadoc "
+                + "of TlcHooks describes these bugs. Otherwise report this as a bug of the engine"))
             .toList());
   }
 
