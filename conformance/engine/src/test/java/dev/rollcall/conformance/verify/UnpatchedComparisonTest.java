@@ -46,7 +46,7 @@ class UnpatchedComparisonTest extends DoorVerification {
   void different_verdicts_of_patched_and_unpatched_tlc_are_both_reported() throws IOException, InterruptedException {
     door.replacing("Door.tla", "Cardinality(holder) <= 1", "holder = {} \\/ " + CORRECTED);
     assertThat(differences()).singleElement().asString().contains("model Small", "engine:   no violation",
-        "tlc2.TLC: a violation", "MutualExclusion is violated");
+        "tlc2.TLC: a violation", "MutualExclusion is violated", "TlcHooks");
   }
 
   @Test
