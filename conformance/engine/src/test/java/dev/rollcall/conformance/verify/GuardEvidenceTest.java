@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.model.BadManifestException;
 import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.model.EvidenceList;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.RequiredMutants;
 import dev.rollcall.conformance.report.Progress;
@@ -116,6 +117,16 @@ class GuardEvidenceTest extends DoorVerification {
     assertThat(verification(CORRECT).run().answer().text()).contains(claim).endsWith("To accept it: ACCEPT");
     assertThat(verification(CORRECT).accept().answer().text()).contains(claim, "counterexamples.json");
     assertThat(verification(CORRECT).run().problems()).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  void a_mutant_that_has_a_stored_counterexample_must_still_be_accepted_into_the_list() throws Exception {
+    require("\"guardsNeedMutants\": true");
+    door.with(EvidenceList.FILE);
+    verification(CORRECT).accept();
+    door.replacing(EvidenceList.FILE, "mutant Acquire.limit\n", "");
+    assertThat(verification(CORRECT).run().answer().text()).contains("Claim: new evidence: mutant Acquire.limit\n");
   }
 
   @Test
