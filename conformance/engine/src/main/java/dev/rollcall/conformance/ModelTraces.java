@@ -22,6 +22,7 @@ import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -74,6 +75,11 @@ final class ModelTraces {
     return suite;
   }
 
+  /** Returns the actions that need not occur, because the traces omit their unnamed stuttering steps. */
+  Set<String> stuttering() {
+    return covering.stuttering();
+  }
+
   static String name(int index) {
     return "trace " + (index + 1);
   }
@@ -120,7 +126,7 @@ final class ModelTraces {
   private Optional<Diverged> replayFrom(int start, Trace trace, String name, ActionCoverage coverage)
       throws IOException {
     List<TraceState> rest = trace.states().stream().skip(start).map(state -> state.at(state.index() - start)).toList();
-    String json = ItfWriter.toString(new Trace(header, rest), ItfWriter.Layout.COMPACT);
+    String json = ItfWriter.toString(new Trace(trace.header(), rest), ItfWriter.Layout.COMPACT);
     Replayer replayer = new Replayer(new ResumingFactory(factory, trace.prefix(start)), offered).assumingUnobserved();
     if (replayer.replay(TraceSource.of(name, () -> ItfReader.of(name, json)), coverage) instanceof Diverged found) {
       int step = start + found.step();

@@ -1,6 +1,6 @@
 package dev.rollcall.conformance;
 
-import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.Requests;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -28,11 +28,16 @@ final class ResumingFactory implements SystemUnderTest.Factory {
   }
 
   @Override
+  public boolean takesChoices() {
+    return factory.takesChoices();
+  }
+
+  @Override
   public SystemUnderTest start(TraceHeader header, TraceState first) {
     SystemUnderTest system = factory.start(header, prefix.states().get(0));
     try {
       for (TraceState next : prefix.states().subList(1, prefix.states().size())) {
-        system.perform(next.action(), ActionInstance.asked(system, next.action(), next.params()).params(), next.vars());
+        system.perform(next.action(), Requests.params(factory, system, next), next.vars());
       }
       return system;
     } catch (RuntimeException | Error e) {

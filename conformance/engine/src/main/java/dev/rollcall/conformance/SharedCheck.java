@@ -80,6 +80,7 @@ sealed interface SharedCheck {
       }
     }
     Set<String> neverTaken = coverage.missing(actions);
+    neverTaken.removeAll(model.stuttering());
     CheckResult checked = model.result();
     if (conformance.actionGaps(neverTaken, checked, action -> true).isEmpty()) {
       CoveringSuite suite = model.suite();

@@ -7,6 +7,7 @@ import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.DivergenceReport;
+import dev.rollcall.conformance.replay.OtherResultException;
 import dev.rollcall.conformance.replay.PrefixShrinker;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.Replayer;
@@ -174,8 +175,12 @@ final class TestFailures {
 
   private Optional<Diverged> replay(Trace trace) {
     Replayer replayer = new Replayer(factory).assumingUnobserved();
-    return replayer.replay(trace.stream("the saved trace"), new ActionCoverage()) instanceof Diverged diverged
-        ? Optional.of(diverged) : Optional.empty();
+    try {
+      return replayer.replay(trace.stream("the saved trace"), new ActionCoverage()) instanceof Diverged diverged
+          ? Optional.of(diverged) : Optional.empty();
+    } catch (OtherResultException e) {
+      return Optional.empty(); // Both callers then rely on the check of the whole model.
+    }
   }
 
   /** Returns the file for a failure's trace. A hash in its name keeps two failures of one model apart. */

@@ -1,5 +1,10 @@
 package dev.rollcall.conformance.model;
 
+import static java.util.stream.Collectors.collectingAndThen;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import dev.rollcall.conformance.explore.graph.CoveringSuite;
 import dev.rollcall.conformance.explore.graph.CoveringSuite.Walk;
 import dev.rollcall.conformance.explore.graph.TransitionGraph;
@@ -9,10 +14,12 @@ import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.StepResults;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.tlc.TransitionListener;
+import dev.rollcall.conformance.trace.NondeterministicParams;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -27,11 +34,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 
 /**
  * Generates traces that together cover every transition of a model. An instance serves one TLC run; only its listener
  * methods are thread-safe.
+ *
+ * <p>The traces have the steps that exploration takes, with their choices. So they omit a stuttering step that has no
+ * name, such as {@code UNCHANGED vars} in {@code Next}.
  */
 public final class CoveringTraces implements TransitionListener {
   /**
@@ -50,7 +61,13 @@ public final class CoveringTraces implements TransitionListener {
   private final Map<String, ActionLabel> labels = new ConcurrentHashMap<>();
   private final Map<Integer, String> names = new ConcurrentHashMap<>();
   private final Map<Long, List<String>> enabled = new ConcurrentHashMap<>();
+  private final Map<Long, StateHandle> initial = new ConcurrentSkipListMap<>();
+  /** The parameters of the edges that have choices or alternatives. */
+  private final Map<Edge, Map<String, Value>> nondeterministic = new ConcurrentHashMap<>();
+  private final Set<String> stuttering = ConcurrentHashMap.newKeySet();
   private volatile boolean lacksStates;
+
+  private record Edge(long source, String step, long target) {}
 
   /**
    * Records the model's state graph, which is complete only if the result has passed.
@@ -89,18 +106,27 @@ public final class CoveringTraces implements TransitionListener {
   @Override
   public void onInitial(StateHandle state) {
     states.put(state.fingerprint(), state);
+    initial.put(state.fingerprint(), state);
     builder.initial(state.fingerprint());
   }
 
   @Override
   public void onExpanded(StateHandle state, List<Transition> steps) {
     enabled.put(state.fingerprint(), steps.stream().map(step -> name(step.label())).distinct().toList());
+    Map<String, StepResults> results = steps.stream().collect(groupingBy(step -> name(step.label()),
+        mapping(Transition::to, collectingAndThen(toList(), StepResults::new))));
     for (Transition step : steps) {
-      if (!step.isExcluded()) {
+      String name = name(step.label());
+      if (step.label().anonymous() && step.to().values().equals(state.values())) {
+        stuttering.add(step.label().action());
+      } else if (!step.isExcluded()) {
         if (step.isNew()) {
           states.put(step.to().fingerprint(), step.to());
         }
-        builder.edge(state.fingerprint(), step.to().fingerprint(), name(step.label()));
+        builder.edge(state.fingerprint(), step.to().fingerprint(), name);
+        if (results.get(name).params(state, step.label(), step.to()) instanceof NondeterministicParams params) {
+          nondeterministic.put(new Edge(state.fingerprint(), name, step.to().fingerprint()), params);
+        }
       }
     }
   }
@@ -112,6 +138,11 @@ public final class CoveringTraces implements TransitionListener {
       labels.put(name, label);
       return name;
     });
+  }
+
+  /** Returns the names under which TLC reports the stuttering steps that the traces omit. */
+  public Set<String> stuttering() {
+    return Set.copyOf(stuttering);
   }
 
   /** Computes walks that cover every edge of the recorded graph. */
@@ -129,21 +160,27 @@ public final class CoveringTraces implements TransitionListener {
   public Iterable<Trace> traces(CoveringSuite suite, List<Walk> walks, TraceHeader header, Enabled listsEnabled) {
     return () -> {
       Set<Long> visited = new HashSet<>();
+      StepResults starts = new StepResults(initial.values());
       return walks.stream()
-          .map(walk -> trace(walk, suite.graph(), header, key -> visited.add(key) || listsEnabled == Enabled.ALWAYS))
+          .map(walk -> trace(walk, suite.graph(), starts, header,
+              key -> visited.add(key) || listsEnabled == Enabled.ALWAYS))
           .iterator();
     };
   }
 
-  private Trace trace(Walk walk, TransitionGraph graph, TraceHeader header, Predicate<Long> listsEnabled) {
+  private Trace trace(Walk walk, TransitionGraph graph, StepResults starts, TraceHeader header,
+      Predicate<Long> listsEnabled) {
     List<TraceState> steps = new ArrayList<>();
-    steps.add(state(0, TraceState.INIT, Map.of(), graph.key(walk.start()), listsEnabled));
+    long start = graph.key(walk.start());
+    steps.add(state(0, TraceState.INIT, starts.params(states.get(start)), start, listsEnabled));
     for (int step = 0; step < walk.length(); step++) {
       int edge = walk.edge(step);
       ActionLabel label = labels.get(graph.label(edge));
-      steps.add(state(step + 1, label.action(), label.params(), graph.key(graph.target(edge)), listsEnabled));
+      Edge taken = new Edge(graph.key(graph.source(edge)), graph.label(edge), graph.key(graph.target(edge)));
+      Map<String, Value> params = nondeterministic.getOrDefault(taken, label.params());
+      steps.add(state(step + 1, label.action(), params, taken.target, listsEnabled));
     }
-    return new Trace(header, steps);
+    return new Trace(NondeterministicParams.covering(header), steps);
   }
 
   private TraceState state(

@@ -40,7 +40,12 @@ public final class PrefixShrinker {
     Iterator<Loop> loops = loops(best.trace()).iterator();
     for (int replays = 0; replays < maxReplays && loops.hasNext(); replays++) {
       Trace candidate = without(best.trace(), loops.next());
-      ReplayResult result = replayer.replay(candidate.stream("a shortened trace"), new ActionCoverage());
+      ReplayResult result;
+      try {
+        result = replayer.replay(candidate.stream("a shortened trace"), new ActionCoverage());
+      } catch (OtherResultException e) {
+        continue; // The system's choice depends on the loop.
+      }
       if (result instanceof Diverged again && again.resembles(diverged)) {
         best = new Failure(candidate.prefix(again.step()), again);
         loops = loops(best.trace()).iterator();

@@ -80,6 +80,7 @@ public final class ReplaySuite {
    * @throws IOException if a trace cannot be read
    * @throws dev.rollcall.conformance.trace.TraceFormatException if a trace is malformed
    * @throws UnreplayableTraceException if a trace does not fit the adapter
+   * @throws OtherResultException if no trace diverges, but the system's choices keep one from being replayed to its end
    * @throws InterruptedException if interrupted while waiting for a trace
    */
   public Summary run(Collection<TraceSource> traces, Progress progress) throws IOException, InterruptedException {
@@ -115,9 +116,17 @@ public final class ReplaySuite {
     long steps = 0;
     ActionCoverage coverage = new ActionCoverage();
     List<Failure> failures = new ArrayList<>();
+    List<OtherResultException> unfinished = new ArrayList<>();
     while (!replays.isEmpty()) {
-      Replayed replayed = await(replays.remove());
       done++;
+      Replayed replayed;
+      try {
+        replayed = await(replays.remove());
+      } catch (OtherResultException e) {
+        // Go on, because a later trace may show a divergence.
+        unfinished.add(e);
+        continue;
+      }
       steps += replayed.result.steps();
       coverage.add(replayed.coverage);
       if (replayed.result instanceof Diverged diverged) {
@@ -127,6 +136,10 @@ public final class ReplaySuite {
       if (!failures.isEmpty() && options.stopAtFirstFailure()) {
         break;
       }
+    }
+    if (failures.isEmpty() && !unfinished.isEmpty()) {
+      throw new OtherResultException("no trace diverges, but " + unfinished.size() + " of " + done
+          + " cannot be replayed to the end. The first is\n" + unfinished.get(0).getMessage());
     }
     return new Summary(done, steps, Duration.ofNanos(System.nanoTime() - start), coverage, failures);
   }

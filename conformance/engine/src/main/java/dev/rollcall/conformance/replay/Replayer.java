@@ -3,8 +3,9 @@ package dev.rollcall.conformance.replay;
 import dev.rollcall.conformance.replay.Difference.VariableDifference;
 import dev.rollcall.conformance.replay.ReplayResult.Conforms;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
+import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
-import dev.rollcall.conformance.trace.Picks;
+import dev.rollcall.conformance.trace.NondeterministicParams;
 import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.StatePaths;
 import dev.rollcall.conformance.trace.Trace;
@@ -69,7 +70,8 @@ public final class Replayer {
    * Replays a trace to its end or its first divergence.
    *
    * @param coverage receives the counts of matching steps and of refusals
-   * @throws UnreplayableTraceException if the trace does not match the adapter
+   * @throws UnreplayableTraceException if the trace does not match the adapter, or if the spec leaves a choice to the
+   *     system, and the system's result is not the one in the trace
    * @throws dev.rollcall.conformance.trace.TraceFormatException if the trace is malformed
    * @throws IOException if the trace cannot be opened
    */
@@ -159,11 +161,13 @@ public final class Replayer {
     private ReplayResult of(SystemUnderTest system, StepCheck check) {
       long refusedBefore = coverage.refusals().total();
       Optional<Diverged> diverged =
-          check.compare(observed(state)).map(this::diverged).or(() -> tryDisabled(system, check));
+          check.compare(observed(state)).map(found -> unlessChosen(found, system, Optional.empty())).map(this::diverged)
+              .or(() -> tryDisabled(system, check));
       while (diverged.isEmpty() && trace.hasNext()) {
+        Optional<TraceState> before = Optional.of(state);
         state = trace.next();
         diverged = check.take(state.action(), params(system), state.vars(), observed(state))
-            .or(() -> compareReturned(check)).map(this::diverged);
+            .or(() -> compareReturned(check)).map(found -> unlessChosen(found, system, before)).map(this::diverged);
         if (diverged.isEmpty()) {
           coverage.count(state.action());
           diverged = tryDisabled(system, check);
@@ -174,6 +178,35 @@ public final class Replayer {
       }
       trace.loop().ifPresent(loop -> close(loop, check));
       return new Conforms(state.index(), coverage.refusals().total() - refusedBefore);
+    }
+
+    /**
+     * Returns the mismatch, with a note on the choices that were sent.
+     *
+     * @param before the previous state; empty in the first state
+     * @throws OtherResultException if a choice that the spec leaves to the system explains the mismatch
+     */
+    private Mismatch unlessChosen(Mismatch mismatch, SystemUnderTest system, Optional<TraceState> before) {
+      if ((mismatch.kind() == Kind.STATE_DIFFERS || mismatch.kind() == Kind.RETURN_DIFFERS)
+          && mismatch.details().violations().isEmpty()) {
+        OtherResultException.throwIfAlternative(trace.header(), state, observed(state), mismatch);
+        if (before.filter(from -> mayChooseParameter(system, from)).isPresent()) {
+          throw OtherResultException.of(state, mismatch, "The implementation chooses "
+              + String.join(", ", new TreeSet<>(system.chosenParameters(state.action())))
+              + " itself, and the trace does not tell where other values lead");
+        }
+      }
+      Map<String, Value> choices = before.isEmpty() ? Map.of() : Requests.choices(factory, state);
+      return choices.isEmpty() ? mismatch : mismatch.withNote("With its choices, the step is "
+          + TraceState.step(state.action(), NondeterministicParams.withChoices(state.params(), choices)) + ".");
+    }
+
+    /** Returns whether the spec may allow the system to choose other parameters than the current step has. */
+    private boolean mayChooseParameter(SystemUnderTest system, TraceState from) {
+      ActionInstance asked = ActionInstance.asked(system, state.action(), state.params());
+      return NondeterministicParams.isCovering(trace.header()) && !asked.params().equals(state.params())
+          && from.enabled().map(steps -> steps.stream().filter(step -> !step.equals(state.step()))
+              .map(ListedStep::parse).anyMatch(ListedStep.parse(asked.step())::isPartOf)).orElse(true);
     }
 
     private Optional<Mismatch> compareReturned(StepCheck check) {
@@ -194,9 +227,7 @@ public final class Replayer {
                 + Remedy.of("--action-from", "ItfOptions.actionFrom") + ". Or record it as"
                 + " the string \"action\", and its parameters as the object \"params\", in the state's \"#meta\"");
       }
-      return state.params() instanceof Picks || system.chosenParameters(state.action()).isEmpty()
-          ? state.params()
-          : ActionInstance.asked(system, state.action(), state.params()).params();
+      return Requests.params(factory, system, state);
     }
 
     /**

@@ -116,6 +116,14 @@ public interface SystemUnderTest extends AutoCloseable {
       return Set.of();
     }
 
+    /**
+     * Returns whether the system accepts nondeterministic choices as extra parameters. A choice is the value of an
+     * existentially quantified variable inside an action.
+     */
+    default boolean takesChoices() {
+      return false;
+    }
+
     /** Returns the Java class that implements an action, for the message of a divergence. By default it is unknown. */
     default Optional<String> javaClassOf(String action) {
       return Optional.empty();

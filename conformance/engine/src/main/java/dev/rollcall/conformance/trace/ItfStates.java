@@ -170,6 +170,8 @@ final class ItfStates {
       return;
     }
     in.expect(JsonToken.START_OBJECT, "#meta as an object");
+    Map<String, Value> choices = Map.of();
+    List<Map<String, Value>> alternatives = List.of();
     while (in.next() != JsonToken.END_OBJECT) {
       String key = in.text();
       JsonToken token = in.next();
@@ -185,10 +187,16 @@ final class ItfStates {
         step = new Step(step.action(), new Picks(in.fields()));
       } else if (key.equals("enabled") && token == JsonToken.START_ARRAY) {
         enabled = Optional.of(enabled());
+      } else if (key.equals("choices") && token == JsonToken.START_OBJECT) {
+        in.next();
+        choices = in.fields();
+      } else if (key.equals("alternatives") && token == JsonToken.START_ARRAY) {
+        alternatives = NondeterministicParams.read(in.value());
       } else {
         in.skip();
       }
     }
+    step = new Step(step.action(), NondeterministicParams.of(step.params(), choices, alternatives));
   }
 
   /** Checks that state indices are consecutive. They may start at any number. */

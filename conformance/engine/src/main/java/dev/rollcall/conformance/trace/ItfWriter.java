@@ -194,6 +194,12 @@ public final class ItfWriter implements AutoCloseable {
       meta.put("action", state.action());
     }
     meta.put(state.params() instanceof Picks ? "picks" : "params", state.params());
+    if (!NondeterministicParams.choices(state.params()).isEmpty()) {
+      meta.put("choices", NondeterministicParams.choices(state.params()));
+    }
+    if (!NondeterministicParams.alternatives(state.params()).isEmpty()) {
+      meta.put("alternatives", NondeterministicParams.alternatives(state.params()));
+    }
     state.enabled().ifPresent(steps -> meta.put("enabled", steps));
     return meta;
   }

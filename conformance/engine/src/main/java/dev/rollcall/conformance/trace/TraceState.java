@@ -37,7 +37,8 @@ public record TraceState(
 
   public TraceState {
     Objects.requireNonNull(action, "action");
-    params = params instanceof Picks ? params : Collections.unmodifiableMap(new LinkedHashMap<>(params));
+    params = params instanceof Picks || params instanceof NondeterministicParams ? params
+        : Collections.unmodifiableMap(new LinkedHashMap<>(params));
     vars = Collections.unmodifiableMap(new LinkedHashMap<>(vars));
     enabled = enabled.map(TraceState::sorted);
   }

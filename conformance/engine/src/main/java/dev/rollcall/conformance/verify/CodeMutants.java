@@ -9,6 +9,7 @@ import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.replay.OtherResultException;
 import dev.rollcall.conformance.replay.ReplaySuite;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.SystemUnderTest;
@@ -104,8 +105,12 @@ public final class CodeMutants {
   /** Returns the first of these traces from which the implementation diverges; empty if there is none. */
   public static List<ReplaySuite.Failure> replay(SystemUnderTest.Factory factory, List<TraceSource> traces, int threads)
       throws IOException, InterruptedException {
-    return traces.isEmpty() ? List.of()
-        : new ReplaySuite(new Replayer(factory), new ReplaySuite.Options(threads, true))
-            .run(traces, (done, steps, failures) -> {}).failures();
+    try {
+      return traces.isEmpty() ? List.of()
+          : new ReplaySuite(new Replayer(factory), new ReplaySuite.Options(threads, true))
+              .run(traces, (done, steps, failures) -> {}).failures();
+    } catch (OtherResultException e) {
+      return List.of(); // A choice that the spec allows kills no mutant.
+    }
   }
 }

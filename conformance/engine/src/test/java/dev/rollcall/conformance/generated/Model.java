@@ -158,6 +158,23 @@ record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr>
         Files.writeString(directory.resolve("Generated.cfg"), config() + checks)).withWorkers(1);
   }
 
+  /** Writes the module with the second parameter of each action as a choice inside that action. */
+  TlcRun writeWithChoices(Path directory) throws IOException {
+    TlcRun run = write(directory, "", "");
+    String module = module("");
+    for (Action action : actions.stream().filter(each -> each.parameters.size() == 2).toList()) {
+      Action outer = new Action(action.name, action.parameters.subList(0, 1), List.of(), Map.of());
+      // TLC would turn a quantifier at the start of an action into a parameter.
+      String choice = action.disjunct().substring(outer.disjunct().length() - outer.head().length());
+      module = module.replace(action.head() + " ==", "With" + action.head() + " ==")
+          .replace(action.disjunct(), outer.disjunct()).replace("\nNext ==",
+              "\n" + outer.head() + " == TRUE /\\ " + choice.replace(action.head(), "With" + action.head())
+                  + "\nNext ==");
+    }
+    Files.writeString(directory.resolve("Generated.tla"), module);
+    return run;
+  }
+
   private String module(String definitions) {
     List<String> lines = new ArrayList<>(List.of("---- MODULE Generated ----",
         "EXTENDS Integers, FiniteSets, Sequences", "CONSTANTS " + String.join(", ", new TreeMap<>(constants).keySet()),

@@ -4,6 +4,7 @@ import static dev.rollcall.conformance.report.TextLayout.count;
 
 import dev.rollcall.conformance.diagram.SequenceDiagram;
 import dev.rollcall.conformance.diagram.ShivizLog;
+import dev.rollcall.conformance.exec.ModelSteps;
 import dev.rollcall.conformance.explore.graph.CoveringSuite;
 import dev.rollcall.conformance.model.CoveringTraces;
 import dev.rollcall.conformance.model.Manifest;
@@ -17,6 +18,7 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.verify.plan.WitnessFiles;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
@@ -185,7 +187,9 @@ public final class ExportCommand implements Callable<Integer> {
     List<Path> files;
     try (Progress progress = Workspace.progress("write traces", 1)) {
       suite = traces.suite();
-      files = traces.write(suite, suite.walks(), entry.header(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
+      TraceHeader header =
+          ModelSteps.notingSkipped(entry.header(result.spec()), run.apply(any -> {}), result.spec());
+      files = traces.write(suite, suite.walks(), header, directory, CoveringTraces.Enabled.ALWAYS);
       progress.done(name);
     }
     System.out.println(directory + ": " + suite + "; " + size(files));

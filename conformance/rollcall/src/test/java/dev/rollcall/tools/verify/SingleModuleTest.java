@@ -255,6 +255,34 @@ class SingleModuleTest {
   }
 
   @Test
+  void a_verified_program_replays_its_traces_unless_it_makes_other_choices() throws IOException {
+    write("spec/Ring.tla", """
+        ---- MODULE Ring ----
+        VARIABLE x
+        vars == <<x>>
+        Pick == x = 0 /\\ \\E k \\in {1, 2} : x' = k
+        Terminating == x # 0 /\\ UNCHANGED vars
+        Next == Pick \\/ Terminating
+        Spec == x = 0 /\\ [][Next]_x
+        ====
+        """);
+    configure("");
+    String child = "sh " + write("child.sh", """
+        while read -r r; do a=; case $r$x in
+          *reset*) x=0 ;; *Pick*'"2"'*0) x=$1 ;; *Pick*0) x=1 ;; *perform*) a='"refused":"no",' ;;
+        esac; echo "{$a\\"state\\":{\\"x\\":$x}}"; done
+        """);
+    Path traces = temp.resolve("out/traces");
+
+    expect(run("verify", "--exec", child + " 2"), 0, "VERIFIED");
+    expect(run("replay", "--exec", child + " 2", traces), 0, "ok   2 traces");
+    expect(CommandRun.of("replay", "--exec", child + " 2", "--out", temp.resolve("out").toString(), traces.toString()),
+        0, "ok   2 traces");
+    expect(run("replay", "--exec", child + " 1", traces), 2, "no trace diverges, but 1 of 2", "x is 1 instead of 2");
+    expect(run("replay", "--exec", child + " 3", traces), 1, "DIVERGED", "the step is Pick(k = 2)");
+  }
+
+  @Test
   void every_command_accepts_a_latin_1_comment() throws IOException {
     Files.writeString(spec, RING.replace("Max ==", "\\* café\nMax =="), StandardCharsets.ISO_8859_1);
     Files.writeString(write("spec/Ring.cfg", "\uFEFFSPECIFICATION Spec INVARIANT NotFive\n"), "\\* café\n",

@@ -4,6 +4,8 @@ import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.CheckResult.ActionCount;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.SpecInfo.ActionInfo;
+import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.StepResults;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Leaf;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Part;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpDeclNode;
@@ -185,6 +188,20 @@ public final class ActionTable {
     for (int i = 0; i < states.size(); i++) {
       found.add(new Successor(action, states.elementAt(i)));
     }
+  }
+
+  /** Returns the parameters with which a trace records a step, given the successors of {@code from}. */
+  Map<String, Value> exported(TLCState from, ActionLabel label, TLCState to, List<Successor> successors) {
+    TlcStateHandle source = new TlcStateHandle(from, null, tool, this);
+    List<StateHandle> results = successors.stream().filter(next -> next.action.label().equals(label))
+        .<StateHandle>map(next -> source.successor(next.state)).toList();
+    return new StepResults(results).params(source, label, source.successor(to));
+  }
+
+  /** Returns a function from each initial state to the parameters with which a trace records it. */
+  Function<TLCState, Map<String, Value>> exported(Stream<TLCState> initial) {
+    Function<TLCState, StateHandle> handle = state -> new TlcStateHandle(state, null, tool, this);
+    return handle.andThen(new StepResults(initial.map(handle).toList())::params);
   }
 
   /** Returns the steps enabled in a state, formatted by {@link ActionLabel#step}. */

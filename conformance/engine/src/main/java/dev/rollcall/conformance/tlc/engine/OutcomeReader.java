@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 import tlc2.output.EC;
 import tlc2.output.MP;
 import tlc2.tool.Action;
+import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.CallStackTool;
@@ -65,7 +66,7 @@ public final class OutcomeReader {
     this.spec = spec;
     this.recorder = recorder;
     this.errorState = errorState;
-    this.traces = new ErrorTraceBuilder(actions);
+    this.traces = new ErrorTraceBuilder(actions, spec.tool());
   }
 
   /**
@@ -297,10 +298,15 @@ public final class OutcomeReader {
   private static final class ErrorTraceBuilder {
     private record Step(TLCState state, Optional<ActionLabel> label) {}
 
-    private final ActionTable actions;
+    /** Bounds the memory for the alternatives of the first state. */
+    private static final int MAX_INITIAL_STATES = 10_000;
 
-    ErrorTraceBuilder(ActionTable actions) {
+    private final ActionTable actions;
+    private final ITool tool;
+
+    ErrorTraceBuilder(ActionTable actions, ITool tool) {
       this.actions = actions;
+      this.tool = tool;
     }
 
     /** Rebuilds TLC's error trace from real spec steps. If the final step is ambiguous, {@code violates} selects it. */
@@ -324,12 +330,37 @@ public final class OutcomeReader {
         // No action is found for a change that TLC cannot repeat, such as a random choice.
         String unlabelled =
             i == 0 ? TraceState.INIT : values.equals(steps.get(i - 1).vars()) ? "Stuttering" : TraceState.NO_ACTION;
-        TraceState step = new TraceState(
-            i, label.map(ActionLabel::action).orElse(unlabelled), label.map(ActionLabel::params).orElse(Map.of()),
-            values);
+        Map<String, Value> params = i == 0 ? initialParams(states.get(0))
+            : label.isEmpty() ? Map.of() : params(states.get(i - 1), label.get(), states.get(i));
+        TraceState step = new TraceState(i, label.map(ActionLabel::action).orElse(unlabelled), params, values);
         steps.add(enabled(states.get(i)).map(step::withEnabled).orElse(step));
       }
       return steps;
+    }
+
+    /** Omits the alternatives if there are too many initial states, or their evaluation fails. */
+    private Map<String, Value> initialParams(TLCState first) {
+      List<TLCState> initial = new ArrayList<>();
+      try {
+        tool.getInitStates(state -> {
+          if (initial.size() == MAX_INITIAL_STATES) {
+            throw new IllegalStateException("too many initial states");
+          }
+          return initial.add(state);
+        });
+        return actions.exported(initial.stream()).apply(first);
+      } catch (RuntimeException | StackOverflowError e) {
+        return Map.of();
+      }
+    }
+
+    /** Omits the choices and alternatives if their evaluation fails, as it can in the trace of a spec error. */
+    private Map<String, Value> params(TLCState from, ActionLabel label, TLCState to) {
+      try {
+        return actions.exported(from, label, to, actions.evaluableSuccessors(from));
+      } catch (RuntimeException | StackOverflowError e) {
+        return label.params();
+      }
     }
 
     /** Returns the enabled steps, or empty if their evaluation fails. That can happen in the trace of a spec error. */

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tla2sany.semantic.OpDeclNode;
 import tlc2.output.EC;
@@ -70,9 +72,11 @@ final class Walker {
       });
       SplittableRandom random = new SplittableRandom(options.seed());
       StateVec initial = tool.getInitStates();
+      Function<TLCState, Map<String, Value>> initialParams =
+          actions.exported(IntStream.range(0, initial.size()).mapToObj(initial::elementAt));
       for (int i = 0; i < options.count(); i++) {
         // Give each trace its own random generator, so that the lengths of earlier traces do not affect it.
-        traces.add(trace(initial, random.split()));
+        traces.add(trace(initial, initialParams, random.split()));
       }
     } catch (Stop stop) {
       outcome = stop.outcome;
@@ -82,7 +86,8 @@ final class Walker {
     return new WalkResult(actions.describe(spec, run), outcome, List.copyOf(traces));
   }
 
-  private List<TraceState> trace(StateVec initial, SplittableRandom random) {
+  private List<TraceState> trace(StateVec initial, Function<TLCState, Map<String, Value>> initialParams,
+      SplittableRandom random) {
     if (initial.size() == 0) {
       throw new IllegalStateException("the spec has no initial state");
     }
@@ -90,11 +95,12 @@ final class Walker {
     List<TraceState> steps = new ArrayList<>();
     PropertyChecker properties = new PropertyChecker(tool);
     try {
-      add(steps, TraceState.INIT, Map.of(), state);
+      add(steps, TraceState.INIT, initialParams.apply(state), state);
       properties.checkState(state, state);
       for (int i = 0; i < options.length(); i++) {
         checkLimits();
-        List<Successor> moves = moves(state);
+        List<Successor> successors = actions.successors(state);
+        List<Successor> moves = moves(state, successors);
         if (moves.isEmpty()) {
           if (spec.checksDeadlock(run) && actions.enabled(state).isEmpty()) {
             throw violated(Kind.DEADLOCK, "Deadlock", steps);
@@ -103,7 +109,7 @@ final class Walker {
         }
         Successor move = choose(moves, random);
         ActionLabel label = move.action().label();
-        add(steps, label.action(), label.params(), move.state());
+        add(steps, label.action(), actions.exported(state, label, move.state(), successors), move.state());
         properties.checkState(state, move.state());
         properties.checkStep(state, move.state());
         state = move.state();
@@ -131,9 +137,9 @@ final class Walker {
     return FailedAssert.outcomeOf(SpecErrors.whileEvaluating(message, message, steps));
   }
 
-  private List<Successor> moves(TLCState state) {
+  private List<Successor> moves(TLCState state, List<Successor> successors) {
     List<Successor> moves = new ArrayList<>();
-    for (Successor next : actions.successors(state)) {
+    for (Successor next : successors) {
       if (!tool.isGoodState(next.state())) {
         throw new IllegalStateException(
             "action " + next.action().label().action() + " gives no next value to "

@@ -78,8 +78,8 @@ public record CommittedWitnesses(List<Path> conforming, ReplaySuite.Summary summ
     while (!open.isEmpty()) {
       Suspect shortest = Collections.min(open, Comparator.comparingInt(each -> each.diverged.step()));
       Optional<Trace> current = tlc.along(shortest.witness, shortest.trace).trace();
-      if (current.isPresent() && WitnessFiles.text(shortest.witness, current.get())
-          .equals(WitnessFiles.text(shortest.witness, shortest.trace))) {
+      if (current.isPresent() && WitnessFiles.records(
+          WitnessFiles.text(shortest.witness, shortest.trace).lines().toList(), shortest.witness, current.get())) {
         return Optional.of(shortest.witness);
       }
       open.removeIf(other -> other.diverged.resembles(shortest.diverged));

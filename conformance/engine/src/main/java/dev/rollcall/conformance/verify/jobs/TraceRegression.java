@@ -10,6 +10,7 @@ import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.StepResults;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.Transition;
@@ -17,6 +18,7 @@ import dev.rollcall.conformance.tlc.TransitionListener;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.verify.plan.RunFiles;
 import dev.rollcall.conformance.verify.plan.SpecEdits;
 import java.io.IOException;
@@ -192,14 +194,20 @@ public final class TraceRegression {
     List<TraceState> follow(List<TraceState> committed) {
       List<TraceState> followed = new ArrayList<>();
       List<Transition> exits = List.of();
+      Optional<StateHandle> from = Optional.empty();
       for (TraceState old : committed) {
-        List<StateHandle> candidates = followed.isEmpty() ? initial
-            : exits.stream().filter(exit -> exit.label().step().equals(old.step())).map(Transition::to).toList();
+        List<Transition> alike = exits.stream().filter(exit -> exit.label().step().equals(old.step())).toList();
+        List<StateHandle> candidates = followed.isEmpty() ? initial : alike.stream().map(Transition::to).toList();
         Optional<StateHandle> reached = choose(candidates, old);
         if (reached.isEmpty()) {
           break;
         }
-        TraceState state = new TraceState(followed.size(), old.action(), old.params(), reached.get().values());
+        // The edit may have changed the choices and alternatives of the committed step.
+        StepResults results = new StepResults(candidates);
+        Map<String, Value> params = from.isEmpty() ? results.params(reached.get())
+            : results.params(from.get(), alike.get(0).label(), reached.get());
+        TraceState state = new TraceState(followed.size(), old.action(), params, reached.get().values());
+        from = reached;
         exits = stepsByState.get(reached.get().fingerprint());
         if (exits == null) {
           followed.add(state);

@@ -5,6 +5,7 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.NondeterministicParams;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads and writes the checked-in witness traces, which show that scenarios are reachable. Every run compares them with
@@ -69,11 +71,17 @@ public final class WitnessFiles {
       return Optional.empty();
     } else if (!Files.isRegularFile(file)) {
       return Optional.of(file + " is missing; write it with " + command + " and commit it");
-    } else if (!TextFile.lines(file).equals(text(found.witness(), found.trace().get()).lines().toList())) {
+    } else if (!records(TextFile.lines(file), found.witness(), found.trace().get())) {
       return Optional.of(file + " is not what TLC finds now. If the spec was meant to change, write it again with "
           + command + ", look at the difference and commit it");
     }
     return Optional.empty();
+  }
+
+  /** Returns whether these lines are the file of a trace. A file without choices and alternatives stays current. */
+  public static boolean records(List<String> lines, Manifest.Witness witness, Trace trace) {
+    return Stream.of(trace, NondeterministicParams.omittedFrom(trace))
+        .anyMatch(form -> text(witness, form).lines().toList().equals(lines));
   }
 
   /** Returns the trace files in the directory that belong to none of the witnesses. */

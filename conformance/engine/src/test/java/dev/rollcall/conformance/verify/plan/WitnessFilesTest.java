@@ -8,6 +8,7 @@ import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.tlc.SpecInfo;
+import dev.rollcall.conformance.trace.NondeterministicParams;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +52,16 @@ class WitnessFilesTest {
   void a_freshly_written_witness_file_is_up_to_date() throws Exception {
     files().write(WITNESS, TRACE);
     assertThat(files().difference(found(TRACE), "rollcall export --witnesses")).isEmpty();
+  }
+
+  @Test
+  void a_witness_file_without_choices_is_up_to_date_but_one_with_other_choices_is_not() throws Exception {
+    Function<Integer, Trace> choosing = k -> new Trace(TRACE.header(), List.of(new TraceState(0, TraceState.INIT,
+        NondeterministicParams.of(Map.of(), Map.of("k", Value.of(k)), List.of()), Map.of("x", Value.of(1)))));
+    files().write(WITNESS, TRACE);
+    assertThat(files().difference(found(choosing.apply(1)), "rollcall export --witnesses")).isEmpty();
+    files().write(WITNESS, choosing.apply(2));
+    assertThat(files().difference(found(choosing.apply(1)), "rollcall export --witnesses")).isPresent();
   }
 
   @Test
