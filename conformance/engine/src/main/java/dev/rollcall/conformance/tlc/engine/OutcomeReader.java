@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 import tlc2.output.EC;
 import tlc2.output.MP;
 import tlc2.tool.Action;
+import tlc2.tool.IStateFunctor;
 import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -342,11 +343,15 @@ public final class OutcomeReader {
     private Map<String, Value> initialParams(TLCState first) {
       List<TLCState> initial = new ArrayList<>();
       try {
-        tool.getInitStates(state -> {
-          if (initial.size() == MAX_INITIAL_STATES) {
-            throw new IllegalStateException("too many initial states");
+        tool.getInitStates(new IStateFunctor() {
+          @Override
+          public Object addElement(TLCState state) {
+            if (initial.size() == MAX_INITIAL_STATES) {
+              throw new IllegalStateException("too many initial states");
+            }
+            initial.add(state);
+            return this;
           }
-          return initial.add(state);
         });
         return actions.exported(initial.stream()).apply(first);
       } catch (RuntimeException | StackOverflowError e) {
