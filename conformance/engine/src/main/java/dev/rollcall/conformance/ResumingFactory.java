@@ -1,6 +1,7 @@
 package dev.rollcall.conformance;
 
 import dev.rollcall.conformance.replay.Requests;
+import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -37,7 +38,11 @@ final class ResumingFactory implements SystemUnderTest.Factory {
     SystemUnderTest system = factory.start(header, prefix.states().get(0));
     try {
       for (TraceState next : prefix.states().subList(1, prefix.states().size())) {
-        system.perform(next.action(), Requests.params(factory, system, next), next.vars());
+        StepResult result = system.perform(next.action(), Requests.params(factory, system, next), next.vars());
+        if (result instanceof StepResult.Refused) {
+          // The prefix has been replayed before, so the system refuses only the choices.
+          system.perform(next.action(), Requests.withoutChoices(system, next), next.vars());
+        }
       }
       return system;
     } catch (RuntimeException | Error e) {

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
 import dev.rollcall.conformance.trace.NondeterministicParams;
+import dev.rollcall.conformance.trace.Picks;
 import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.StatePaths;
 import dev.rollcall.conformance.trace.Trace;
@@ -166,8 +167,7 @@ public final class Replayer {
       while (diverged.isEmpty() && trace.hasNext()) {
         Optional<TraceState> before = Optional.of(state);
         state = trace.next();
-        diverged = check.take(state.action(), params(system), state.vars(), observed(state))
-            .or(() -> compareReturned(check)).map(found -> unlessChosen(found, system, before)).map(this::diverged);
+        diverged = takeStep(system, check).map(found -> unlessChosen(found, system, before)).map(this::diverged);
         if (diverged.isEmpty()) {
           coverage.count(state.action());
           diverged = tryDisabled(system, check);
@@ -178,6 +178,22 @@ public final class Replayer {
       }
       trace.loop().ifPresent(loop -> close(loop, check));
       return new Conforms(state.index(), coverage.refusals().total() - refusedBefore);
+    }
+
+    /**
+     * Takes the current step. If the system refuses its choices, it may still reach the trace's state without them, as
+     * it would in a trace that records none.
+     */
+    private Optional<Mismatch> takeStep(SystemUnderTest system, StepCheck check) {
+      Optional<Mismatch> found = takeStep(params(system), check);
+      boolean refusesChoices = found.filter(mismatch -> mismatch.kind() == Kind.REFUSED).isPresent()
+          && !Requests.choices(factory, state).isEmpty();
+      return refusesChoices && takeStep(Requests.withoutChoices(system, state), check).isEmpty() ? Optional.empty()
+          : found;
+    }
+
+    private Optional<Mismatch> takeStep(Map<String, Value> params, StepCheck check) {
+      return check.take(state.action(), params, state.vars(), observed(state)).or(() -> compareReturned(check));
     }
 
     /**

@@ -12,11 +12,15 @@ public final class Requests {
 
   /** Omits the parameters that the system chooses itself, and adds the step's choices if the system takes them. */
   public static Map<String, Value> params(SystemUnderTest.Factory factory, SystemUnderTest system, TraceState step) {
-    Map<String, Value> asked = step.params() instanceof Picks || system.chosenParameters(step.action()).isEmpty()
-        ? step.params()
-        : ActionInstance.asked(system, step.action(), step.params()).params();
+    Map<String, Value> asked = withoutChoices(system, step);
     Map<String, Value> choices = choices(factory, step);
     return choices.isEmpty() ? asked : NondeterministicParams.withChoices(asked, choices);
+  }
+
+  /** Omits the parameters that the system chooses itself. */
+  public static Map<String, Value> withoutChoices(SystemUnderTest system, TraceState step) {
+    return step.params() instanceof Picks || system.chosenParameters(step.action()).isEmpty() ? step.params()
+        : ActionInstance.asked(system, step.action(), step.params()).params();
   }
 
   static Map<String, Value> choices(SystemUnderTest.Factory factory, TraceState step) {

@@ -245,6 +245,18 @@ class ExportedTracesTest {
     }
   }
 
+  @Test
+  void a_process_that_refuses_unknown_parameters_replays_the_steps_that_it_takes_without_choices() throws Exception {
+    String strict = "if [ -z \"$k\" ]; then x=a; else a='\"refused\":\"unknown parameter\",'; fi";
+    List<TraceSource> one = covering(model(INNER.replace(", \"b\"", "")));
+    List<TraceSource> two = covering(model(INNER));
+    try (ChildProcess child = childWithoutModel(strict, two)) {
+      assertThat(replay(child, one).failures()).isEmpty();
+      assertThat(replay(child, two).failures()).isNotEmpty()
+          .allMatch(failure -> failure.diverged().kind() == Kind.REFUSED);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {
       INNER,
