@@ -133,7 +133,8 @@ public interface SystemUnderTest extends AutoCloseable {
     default String adviceOnVariables() {
       return Remedy.of(
           "Report every variable of the spec under \"state\", and no other. To replay without a variable, use"
-              + " --ignore. To explore without one, declare it under \"unobserved\"",
+              + " --ignore, or --action-from and --params-from if it holds the action or its arguments. To explore"
+              + " without one, declare it under \"unobserved\"",
           "Show every variable of the spec, in an annotated adapter with @SpecVariable, and no other. To explore"
               + " without a variable, declare it with @Unobserved, or in a child process under \"unobserved\"");
     }

@@ -91,6 +91,12 @@ class ReplayOptionsTest {
   }
 
   @Test
+  void a_variable_that_only_the_trace_has_may_hold_the_arguments() throws IOException {
+    CommandRun run = replay(traceWithArguments("{}", 0), "--action-from did");
+    assertThat(run.err()).contains("only in the trace: args", "--params-from if it holds");
+  }
+
+  @Test
   void an_option_may_apply_to_only_some_of_the_traces() throws IOException {
     Path other = Files.writeString(temp.resolve("other.itf.json"),
         TRACE.formatted(7).replaceAll("\"mail\": \\[[^]]*], ", ""));
