@@ -75,6 +75,7 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
     }
     lines.add("Then run this, which rewrites the generated files and lists the changed claims:");
     lines.add("  " + acceptCommand);
+    lines.add("Finally, git add the files above and those that it rewrites.");
     return lines;
   }
 

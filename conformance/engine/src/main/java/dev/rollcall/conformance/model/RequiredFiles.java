@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,12 +49,18 @@ public final class RequiredFiles {
 
   /** @throws BadManifestException if any of the files is missing; the message lists all that are */
   public static void require(List<Path> files) {
-    String missing = files.stream().filter(file -> !Files.isRegularFile(file)).map(file -> file.normalize().toString())
-        .collect(Collectors.joining(" "));
-    if (!missing.isEmpty()) {
-      throw new BadManifestException(List.of("missing: " + missing,
-          "A run needs every generated file, because it compares its results with those that were accepted.",
-          "Restore them from version control, as with: git checkout HEAD -- " + missing));
+    List<String> missing =
+        files.stream().filter(file -> !Files.isRegularFile(file)).map(file -> file.normalize().toString()).toList();
+    if (missing.isEmpty()) {
+      return;
     }
+    List<String> lines = new ArrayList<>(List.of("missing: " + String.join(" ", missing),
+        "A run needs every generated file, because it compares its results with those that were accepted."));
+    if (missing.stream().anyMatch(file -> file.endsWith(".cfg"))) {
+      lines.add("For a new module, create its .cfg file with the line \"" + Configurations.COPY + "NAME\".");
+    }
+    lines
+        .add("Restore a deleted file from version control, as with: git checkout HEAD -- " + String.join(" ", missing));
+    throw new BadManifestException(lines);
   }
 }

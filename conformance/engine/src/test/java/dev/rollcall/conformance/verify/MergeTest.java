@@ -153,7 +153,8 @@ class MergeTest extends DoorVerification {
             In these, the conflicting text is generated, so take either side. During a Git merge:
               git checkout --ours door/Small.cfg %s
             Then run this, which rewrites the generated files and lists the changed claims:
-              rollcall verify --accept""".formatted(String.join(" ", GENERATED)));
+              rollcall verify --accept
+            Finally, git add the files above and those that it rewrites.""".formatted(String.join(" ", GENERATED)));
 
     keepBothSides("Door.tla");
     keepBothSides("models.json");

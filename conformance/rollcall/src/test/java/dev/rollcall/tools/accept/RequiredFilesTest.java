@@ -92,11 +92,18 @@ class RequiredFilesTest {
   }
 
   @Test
+  void a_missing_default_configuration_may_belong_to_a_new_module() throws IOException {
+    Files.delete(copy.resolve("tla/Locks.cfg"));
+    assertThatThrownBy(this::prepareRun).hasMessageContainingAll("For a new module", "Copy of model NAME");
+  }
+
+  @Test
   void a_manifest_without_the_field_needs_none_of_them() throws IOException {
     for (Path file : generated) {
       Files.delete(file);
     }
-    assertThatThrownBy(this::prepareRun).hasMessageContainingAll("pins.json", "claims.json");
+    assertThatThrownBy(this::prepareRun).hasMessageContainingAll("pins.json", "claims.json")
+        .hasMessageNotContaining("new module");
     Path manifest = copy.resolve("tla").resolve(Manifest.FILE);
     Files.writeString(manifest, Files.readString(manifest).replace("\"filesMustBeIntact\": true,", ""));
     prepareRun();
