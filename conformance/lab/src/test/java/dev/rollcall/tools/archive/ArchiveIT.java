@@ -179,6 +179,15 @@ class ArchiveIT {
     assertThat(run.exit()).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--fresh", "--accept"})
+  void the_bundled_specification_verifies_without_the_files_of_a_checkout(String option)
+      throws IOException, InterruptedException {
+    Run run = run("bin/rollcall", "verify", "--quick", "LocksLive", option, "--out=" + temp.resolve("verified"));
+    assertThat(run.out()).as(run.err()).contains("VERIFIED (quick, only LocksLive)").doesNotContain("by hand");
+    assertThat(run.exit()).isZero();
+  }
+
   @Test
   void the_bundled_traces_replay_successfully() throws IOException, InterruptedException {
     Run run = run("scripts/rollcall", "replay", "conformance/traces");

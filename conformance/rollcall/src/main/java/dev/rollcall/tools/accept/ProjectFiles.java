@@ -45,9 +45,9 @@ public final class ProjectFiles {
     this.witnesses = new WitnessFiles(tracesDir);
   }
 
-  /** Returns false in the archive of the commands, which has the specification but no tests. */
+  /** Returns false in the archive of the commands, which has the specification and samples, but no test resources. */
   public boolean exist() {
-    return Files.isDirectory(specDir.resolveSibling("src/test"));
+    return Files.isDirectory(specDir.resolveSibling("src/test/resources"));
   }
 
   /**
