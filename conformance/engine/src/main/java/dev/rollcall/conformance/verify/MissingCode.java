@@ -44,11 +44,12 @@ final class MissingCode {
    * lacks.
    */
   Optional<Problem> find(Manifest manifest, List<Change> changes) throws IOException {
+    List<String> edited = changes.stream().map(Change::name).toList();
     List<Manifest.Model> models = changes.stream().map(Change::module).distinct()
         .flatMap(module -> firstUsing(module, manifest).stream()).distinct()
         .sorted(Comparator.comparingInt(manifest.models()::indexOf)).toList();
     for (Manifest.Model model : models) {
-      Optional<String> missing = missingIn(model, changes);
+      Optional<String> missing = missingIn(model, edited);
       if (missing.isPresent()) {
         return Optional.of(Problem.Kind.DIVERGED.of(model.name(), missing.get()
             + "\nTo check only the specification: " + options.command() + " check " + model.name()));
@@ -67,19 +68,18 @@ final class MissingCode {
         .filter(model -> ModuleFiles.of(options.specDir(), model.module()).contains(module)).findFirst();
   }
 
-  private Optional<String> missingIn(Manifest.Model model, List<Change> changes) throws IOException {
+  private Optional<String> missingIn(Manifest.Model model, List<String> edited) throws IOException {
     ExplorableSystem.Factory factory = systems.of(model).factory();
     try {
       return explorations.read(model, factory.sets())
-          .flatMap(read -> missingActions(model, read, changes).or(() -> missingVariables(read, factory)));
+          .flatMap(read -> missingActions(model, read, edited).or(() -> missingVariables(read, factory)));
     } catch (SpecErrorException | UnreplayableTraceException e) {
       // The model's own jobs report these errors, with more context.
       return Optional.empty();
     }
   }
 
-  private Optional<String> missingActions(Manifest.Model model, ClosedModel read, List<Change> changes) {
-    List<String> edited = changes.stream().map(Change::name).toList();
+  private Optional<String> missingActions(Manifest.Model model, ClosedModel read, List<String> edited) {
     ExplorableSystem.Factory factory = systems.of(model).factory();
     List<String> missing = read.actions().stream().distinct().filter(edited::contains)
         .filter(action -> !factory.skips(action) && lacks(factory, read, action) && isNamed(model, action)).toList();

@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import static dev.rollcall.conformance.tlc.engine.OfferedSteps.MAX_DEPTH;
+
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Condition;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Guard;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Membership;
@@ -27,9 +29,6 @@ import tlc2.tool.ToolGlobals;
  * {@code owner = p} or {@code owner = None} always holds, and yet an implementation needs both as guards.
  */
 final class BranchConditions {
-  /** The depth limit for expanding nested connectives. It stops infinite recursion. */
-  private static final int MAX_DEPTH = 12;
-
   private final GuardReader reader;
   private final Function<SemanticNode, String> texts;
   private final TLCState state;

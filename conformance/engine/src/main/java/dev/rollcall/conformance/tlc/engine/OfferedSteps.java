@@ -48,7 +48,7 @@ import tlc2.value.impl.LazyValue;
  */
 final class OfferedSteps {
   /** The depth limit for expanding nested connectives. It stops infinite recursion. */
-  private static final int MAX_DEPTH = 12;
+  static final int MAX_DEPTH = 12;
   private static final int MAX_TEXT = 80;
   /** The start of the text of TRUE. PlusCal translates skip to it, and it is not a guard. */
   static final String SKIP = "TRUE (";
