@@ -101,7 +101,7 @@ final class GiveWayTask extends MemberTask {
   }
 
   private boolean isAloneAndUnprobed() {
-    return address.isUnprobed() && member.wantsMembership() && member.isActive() && member.steps.isStoreReachable()
+    return address.isUnprobed() && member.wantsMembership() && member.isActive() && mayRead()
         && member.process().view().size() == 1;
   }
 

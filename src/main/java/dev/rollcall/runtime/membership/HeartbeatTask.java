@@ -40,6 +40,12 @@ public final class HeartbeatTask extends MemberTask {
     return false;
   }
 
+  /** A failed heartbeat is an outage of the whole store. */
+  @Override
+  protected boolean isOutageOfOwnKeys() {
+    return false;
+  }
+
   @Override
   protected long run() {
     if (!member.process().isRunning() || member.isExpelled()) {

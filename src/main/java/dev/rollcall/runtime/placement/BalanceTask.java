@@ -76,7 +76,7 @@ public final class BalanceTask extends MemberTask {
   private final Deadline triedUntil = clock.deadline();
 
   public BalanceTask(MemberContext member, ActorPolicy actors, PlacementContext context, boolean balances) {
-    super(member);
+    super(member, "the load of the hosts");
     this.balances = balances;
     this.actors = actors;
     this.context = context;

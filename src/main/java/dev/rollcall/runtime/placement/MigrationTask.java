@@ -59,7 +59,7 @@ public final class MigrationTask extends MemberTask {
   /** @param failureHere returns why an actor last failed on this member */
   public MigrationTask(
       MemberContext member, PlacementContext context, Function<ActorId, Optional<String>> failureHere) {
-    super(member);
+    super(member, "the actors that need a new host");
     this.placer = new Placer(member, context, member::process);
     this.waiting = new WaitingActors(member, "moved");
     this.restartDelay =
@@ -203,5 +203,8 @@ public final class MigrationTask extends MemberTask {
       log.info("migration {} moved={} left={} result={}", member.logId(), moved, left, label);
     }
     latest = result;
+    if (hasTimedOut()) {
+      readFailed();
+    }
   }
 }

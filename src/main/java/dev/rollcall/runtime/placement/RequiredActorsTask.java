@@ -50,7 +50,7 @@ public final class RequiredActorsTask extends MemberTask {
   private boolean needsClaim;
 
   public RequiredActorsTask(MemberContext member, MemberActors actors, OwnershipTable table, List<ActorId> required) {
-    super(member);
+    super(member, "the claims on the required actors");
     this.actors = actors;
     this.table = table;
     this.required = List.copyOf(required);
