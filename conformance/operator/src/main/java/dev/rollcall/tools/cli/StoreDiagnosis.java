@@ -40,8 +40,10 @@ public interface StoreDiagnosis extends AutoCloseable {
   /** A lock, FoundationDB's error 1038, often needs no repair, and removing it can harm a restore or a standby. */
   private static String remedy(String refusal) {
     if (refusal.contains("(1038)")) {
-      return "The store answers, but is locked. If a restore or a switch of fdbdr is running, wait until it ends. "
-          + "A standby is locked on purpose, so use the active database.";
+      return "The store answers, but is locked. If a restore is running, stop every node and observer, and follow "
+          + "\"Replacing or restoring the store\" in docs/recovery.md. Nodes that only wait reuse terms and epochs. "
+          + "A standby is locked on purpose, and so is the former source after an fdbdr switch: "
+          + "use the active database.";
     }
     return "The store answers, and this error is the cause. Remove that cause, or use another database.";
   }

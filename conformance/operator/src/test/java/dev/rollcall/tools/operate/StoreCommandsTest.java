@@ -61,11 +61,22 @@ class StoreCommandsTest {
 
   @Test
   void a_locked_database_is_not_reported_as_needing_a_repair() {
-    CommandRun run = world.run(new DiagnosedStores(location -> {
-      throw new StoreRefusedException("get: FoundationDB: Database is locked (1038)", new IllegalStateException());
-    }), "status", "--cluster", "orders");
+    CommandRun run = statusOfLockedDatabase();
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: the store refuses the request: ").contains("restore", "fdbdr", "standby")
         .doesNotContain("repair");
+  }
+
+  @Test
+  void the_advice_for_a_restore_is_to_stop_the_nodes_and_not_to_wait() {
+    CommandRun run = statusOfLockedDatabase();
+    assertThat(run.err()).contains("stop every node and observer", "reuse terms and epochs",
+        "\"Replacing or restoring the store\" in docs/recovery.md").doesNotContain("wait until");
+  }
+
+  private CommandRun statusOfLockedDatabase() {
+    return world.run(new DiagnosedStores(location -> {
+      throw new StoreRefusedException("get: FoundationDB: Database is locked (1038)", new IllegalStateException());
+    }), "status", "--cluster", "orders");
   }
 }
