@@ -60,8 +60,9 @@ public interface Transaction extends ReadView, AutoCloseable {
    * {@link IllegalStateException}, and so does a commit after it (FoundationDB 1036). That range starts at the
    * versionstamp of the latest commit visible to this transaction; keys with older versionstamps can be read.
    *
-   * <p>A later {@link #clearRange} discards the write if it includes the start of that range, even if the new key would
-   * lie beyond its end. So to remove older keys of the same prefix, clear them before this call.
+   * <p>A later {@link #clearRange} that includes the start of that range may discard the write, even if the new key
+   * would lie beyond the cleared keys. On FoundationDB, the outcome depends on unrelated commits, which move that
+   * start. So to remove older keys of the same prefix, clear them before this call.
    *
    * @throws IllegalStateException at the 65537th call in one transaction
    */
