@@ -4,6 +4,7 @@ on:
   push:
     branches: [main] # Other branches run once, as their pull request.
   pull_request:
+  merge_group:
   schedule:
     - cron: "17 2 * * *"
   workflow_dispatch:
@@ -22,7 +23,7 @@ env:
 jobs:
   check:
     name: ${{ matrix.step }} on JDK ${{ matrix.jdk }}
-    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    if: github.event_name == 'push' || github.event_name == 'pull_request' || github.event_name == 'merge_group'
     runs-on: ubuntu-latest
     timeout-minutes: ${{ matrix.minutes }}
     strategy:
@@ -95,7 +96,7 @@ jobs:
 
   foundationdb:
     name: ${{ matrix.step }} on FoundationDB
-    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    if: github.event_name == 'push' || github.event_name == 'pull_request' || github.event_name == 'merge_group'
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:

@@ -30,6 +30,14 @@ class CiStepsTest {
         .allSatisfy(rest -> assertThat(rest).containsSubsequence("- if: always()", "uses: actions/upload-artifact"));
   }
 
+  /** A merge queue waits for ever without the trigger, and counts a skipped job as passed. */
+  @Test
+  void a_merge_queue_runs_exactly_the_jobs_of_a_pull_request() throws IOException {
+    assertThat(names(WORKFLOW, "^  (\\w+):")).contains("pull_request", "merge_group");
+    assertThat(names(WORKFLOW, "^    if: (.*)")).isNotEmpty().allSatisfy(condition -> assertThat(
+        condition.contains("== 'merge_group'")).as(condition).isEqualTo(condition.contains("== 'pull_request'")));
+  }
+
   @Test
   void the_help_lists_every_step() throws IOException {
     assertThat(names(SCRIPT, "^  ([a-z-]+)  +\\w")).isNotEmpty().isEqualTo(names(SCRIPT, DEFINITION));
