@@ -228,7 +228,8 @@ final class RequestScenarios extends Script {
     ScriptedMember n1 = member();
     n1.cut();
     Call<?> request = oneOf(false, true) ? n1.place("x") : n1.activate("x");
-    pass(MOMENT);
+    // The first attempt fails at once. Backoffs are random, so a longer wait could use up all the others.
+    pass(AT_ONCE);
 
     await(n1.close().succeeds(), LEASE);
     expect(request.fails(CancellationException.class));
