@@ -130,19 +130,22 @@ abstract class ThrowingStoreScenarios extends ClusterScript {
     @Checks(RECOVERS_OR_NEEDS_RESTART)
     void a_member_needs_a_restart_if_a_full_heap_has_cost_it_the_outcome_of_a_commit() {
       WorkKind kind = oneOf(WorkKind.WORKER, WorkKind.LEADER);
-      ScriptedMember n1 = member(kind);
-      n1.take("x");
-      nextHeartbeat(n1);
+      // Only the release may commit during the fault, because a simulated event loop does not survive this error.
+      // So the fault lies between two heartbeats, and spares the primary, which also commits when it cleans up.
+      member(WorkKind.LISTENER, builder -> builder.hostsActors(false));
+      ScriptedMember n2 = member(kind);
+      n2.take("x");
+      nextHeartbeat(n2);
       pass(MOMENT);
 
       Duration thrown = now();
-      n1.throwInStore(oneOf(BEFORE_COMMIT, AFTER_COMMIT), 1, new FullHeapError());
-      n1.release("x");
+      n2.throwInStore(oneOf(BEFORE_COMMIT, AFTER_COMMIT), 1, new FullHeapError());
+      n2.release("x");
       passRoundTrips(6);
-      n1.heal();
+      n2.heal();
 
-      awaitAt(needsRestart(n1), thrown.plus(LEASE.multipliedBy(4)), PROBING);
-      n1.crash();
+      awaitAt(needsRestart(n2), thrown.plus(LEASE.multipliedBy(4)), PROBING);
+      n2.crash();
     }
 
     @Checks(RECOVERS_OR_NEEDS_RESTART)
