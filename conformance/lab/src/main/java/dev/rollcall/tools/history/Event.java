@@ -266,7 +266,7 @@ public sealed interface Event {
     /** A scenario has granted one of the documented overlaps, which other sources derive from their timeouts. */
     OVERLAP_GRANTED,
     ASKED_TO_JOIN,
-    /** A join has completed, and no leave was requested in the meantime. */
+    /** A join has completed, no leave was requested in the meantime, and its incarnation is not evicted. */
     JOINED,
     ASKED_TO_CLOSE,
     /** Time has passed since a call of {@code close} that a scenario expects to take effect at once. */
