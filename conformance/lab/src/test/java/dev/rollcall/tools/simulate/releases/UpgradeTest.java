@@ -112,7 +112,7 @@ class UpgradeTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"5cb8cbb0", "9e963e32", "0df07b70", "8e6f48c4", "36870d83", "05cf67cb", "6b990db4", "7feed2a3",
-          "c176913e"})
+          "c176913e", "49e97f29"})
   void rolling_upgrades_from_later_releases_violate_no_property_under_faults(String commit) {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 10.0);
@@ -147,7 +147,7 @@ class UpgradeTest {
   @CsvSource({"e7b0a50f, true", "e7b0a50f, false", "5cb8cbb0, true", "5cb8cbb0, false", "9e963e32, true",
       "9e963e32, false", "0df07b70, true", "0df07b70, false", "8e6f48c4, true", "8e6f48c4, false", "36870d83, true",
       "36870d83, false", "05cf67cb, true", "05cf67cb, false", "6b990db4, true", "6b990db4, false", "7feed2a3, true",
-      "7feed2a3, false", "c176913e, true", "c176913e, false"})
+      "7feed2a3, false", "c176913e, true", "c176913e, false", "49e97f29, true", "49e97f29, false"})
   void a_graceful_rolling_upgrade_and_rollback_lose_no_actor_and_mark_no_node_as_failed(String commit,
       boolean probing) {
     EarlierBuild earlier = new EarlierBuild(commit);
@@ -172,8 +172,8 @@ class UpgradeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"c176913e, true", "c176913e, false", "7feed2a3, true", "7feed2a3, false", "6b990db4, true",
-      "6b990db4, false", "05cf67cb, true",
+  @CsvSource({"49e97f29, true", "49e97f29, false", "c176913e, true", "c176913e, false", "7feed2a3, true",
+      "7feed2a3, false", "6b990db4, true", "6b990db4, false", "05cf67cb, true",
       "05cf67cb, false", "36870d83, true", "36870d83, false", "8e6f48c4, true", "8e6f48c4, false", "0df07b70, true",
       "0df07b70, false", "9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
   void old_and_new_releases_take_turns_holding_a_contended_lock_or_leadership_and_never_overlap(
@@ -192,8 +192,8 @@ class UpgradeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"c176913e, true", "c176913e, false", "7feed2a3, true", "7feed2a3, false", "6b990db4, true",
-      "6b990db4, false", "05cf67cb, true",
+  @CsvSource({"49e97f29, true", "49e97f29, false", "c176913e, true", "c176913e, false", "7feed2a3, true",
+      "7feed2a3, false", "6b990db4, true", "6b990db4, false", "05cf67cb, true",
       "05cf67cb, false", "36870d83, true", "36870d83, false", "8e6f48c4, true", "8e6f48c4, false", "0df07b70, true",
       "0df07b70, false", "9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
   void old_and_new_releases_hand_over_locks_and_leadership_to_each_other_without_waiting_for_a_poll(String commit,
