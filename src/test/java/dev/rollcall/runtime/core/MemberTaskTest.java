@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a member task that throws is retried, and that its failure is reported. */
@@ -107,6 +108,32 @@ class MemberTaskTest {
     assertThat(task.runGuarded()).isZero();
     assertThat(reasons).isEmpty();
     assertThat(context.steps.isStoreReachable()).isFalse();
+  }
+
+  /** Fails one read, lets the store answer as it would a heartbeat, and returns the time until the task runs again. */
+  private Duration readFails() {
+    failure = StoreUnavailableException.withoutStackTrace("injected failure");
+    task.runGuarded();
+    context.steps.storeAnswered();
+    int before = tries;
+    Duration pause = Duration.ofNanos(task.runGuarded());
+    assertThat(tries).as("it is not time yet").isEqualTo(before);
+    n1.pauseFor(pause);
+    return pause;
+  }
+
+  @Test
+  void a_task_whose_reads_keep_failing_backs_off_although_the_store_answers_in_between() {
+    assertThat(readFails()).as("after an ordinary outage").isLessThan(SHORT);
+    assertThat(Stream.generate(this::readFails).limit(20).max(Duration::compareTo).orElseThrow())
+        .isBetween(POLL.dividedBy(2), POLL);
+
+    succeeds();
+    assertThat(Stream.generate(this::readFails).limit(5).max(Duration::compareTo).orElseThrow())
+        .as("perhaps there was nothing to do").isGreaterThan(SHORT);
+    n1.pauseFor(POLL.multipliedBy(4));
+    succeeds();
+    assertThat(readFails()).isLessThan(SHORT);
   }
 
   @Test

@@ -10,13 +10,14 @@ import dev.rollcall.store.KeyRange;
 import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Those {@link SimulatedPrograms} that lose their primary while something else fails. */
+/** Those {@link SimulatedPrograms} in which some keys or the probes fail. Most also lose their primary. */
 final class FailoverPrograms {
   private FailoverPrograms() {}
 
@@ -33,6 +34,16 @@ final class FailoverPrograms {
     fleet.time().pass(fleet.config().leaseDuration().multipliedBy(3));
     fleet.primary().orElseThrow().crash();
     return successor(fleet);
+  }
+
+  /** Reads of the arrivals fail at once while heartbeats work. A member without actors reads them too. */
+  static String arrivalsUnreadable(SimulatedPrograms programs) {
+    Fleet fleet = programs.fleet();
+    FleetMember member = programs.join(builder -> builder.actorFactory((shard, fence) -> () -> {}));
+    member.storeFaults().makeUnreadable(List.of(fleet.keys().range(Kinds.ARRIVAL, Layer.ACTORS)), false);
+    long before = member.store().transactions();
+    fleet.time().pass(Duration.ofMinutes(1));
+    return member.store().transactions() - before > 600 ? "floods the store" : "backs off";
   }
 
   /** The probes start a thread in {@code become}, which fails after a rejoin. Two rejoin, and the primary leaves. */
