@@ -233,6 +233,8 @@ public enum Guarantee {
   HEALTHY_KEEPS_LEASE(Kind.CHECK),
   /** No step that the liveness specification counts on stays enabled at a member that is able to take it. */
   FAIR_STEPS_ARE_TAKEN(Kind.CHECK),
+  /** A member that retries failed reads does not flood the store with heartbeats. */
+  RETRIES_BACK_OFF(Kind.CHECK),
   /** A run needs a bounded number of tasks and transactions. */
   COMES_TO_REST(Kind.CHECK),
   /** After the faults, the cluster recovers within the bound for its slowest link. */

@@ -45,6 +45,8 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   private static final Duration NO_TIMEOUT = Duration.ofDays(10_000);
   /** How long a commit may stay in flight after its outcome was reported as unknown. */
   private static final long MAX_COMMIT_DELAY_NANOS = Duration.ofSeconds(4).toNanos();
+  /** How often a read that hangs tries again, so that it succeeds once its keys are readable. */
+  private static final long HUNG_READ_RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Fleet fleet;
   private final FleetMember member;
@@ -75,8 +77,6 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   private record Throwing(ThrowPoint point, double rate, Throwable thrown) {}
 
   private record TargetedFault(InjectedFault fault, Bytes key, BooleanSupplier when) {}
-
-  private record Unreadable(List<KeyRange> ranges, boolean hangs) {}
 
   FaultyStore(Fleet fleet, FleetMember member, SplittableRandom random) {
     this.fleet = fleet;
@@ -314,27 +314,16 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     }
 
     private void failIfUnreadable(Consumer<ReadSet> reads) {
-      Unreadable unreadable = faults.unreadable;
-      if (unreadable == null) {
-        return;
+      Optional<InjectedFault> fault = faults.unreadable.faultOf(reads);
+      fault.ifPresent(fleet::countFault);
+      while (fault.equals(Optional.of(InjectedFault.HANG_READS)) && nanos() < deadline && !ended) {
+        fleet.time().sleep(Math.min(HUNG_READ_RETRY_NANOS, deadline - nanos()));
+        awaitResumption();
+        fault = faults.unreadable.faultOf(reads);
       }
-      reads.accept(new ReadSet() {
-        @Override
-        public void key(Bytes key) {
-          range(KeyRange.single(key), 1);
-        }
-
-        @Override
-        public void range(KeyRange range, int limit) {
-          if (unreadable.ranges.stream()
-              .anyMatch(down -> range.contains(down.begin()) || down.contains(range.begin()))) {
-            if (unreadable.hangs && deadline > nanos()) {
-              fleet.time().sleep(deadline - nanos());
-            }
-            throw StoreUnavailableException.withoutStackTrace("no server answered a read of " + member.node());
-          }
-        }
-      });
+      if (fault.isPresent()) {
+        throw StoreUnavailableException.withoutStackTrace("no server answered a read of " + member.node());
+      }
     }
 
     @Override
@@ -407,13 +396,12 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   /** The faults that are currently active between one node and the store. Not thread-safe. */
   public static final class Faults {
     private final Map<InjectedFault, Double> rates = new EnumMap<>(InjectedFault.class);
+    private final UnreadableKeys unreadable = new UnreadableKeys();
     private long latencyNanos;
     private Duration readVersion = Duration.ZERO;
     private int callsUntilPause;
     /** Null unless calls throw outside the store's contract. */
     private Throwing throwing;
-    /** The keys whose storage server is down, or null. */
-    private Unreadable unreadable;
     /** The fault that waits for particular commits, or null. */
     private TargetedFault targeted;
     private int targetedLeft;
@@ -423,7 +411,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     /** Returns whether any fault is active, in which case each store call must be intercepted. */
     public boolean any() {
       return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || throwing != null
-          || targeted != null || unreadable != null || interceptor != null;
+          || targeted != null || !unreadable.isEmpty() || interceptor != null;
     }
 
     /** Lets a scenario inject faults of its own, by wrapping each transaction that begins from now on. */
@@ -444,9 +432,9 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       readVersion = delay;
     }
 
-    /** Fails each read and prefetch of these keys: at the transaction's timeout if it hangs, and otherwise at once. */
+    /** Makes these keys unreadable too. A read or prefetch fails at once, or hangs until the transaction times out. */
     public void makeUnreadable(List<KeyRange> ranges, boolean hangs) {
-      unreadable = new Unreadable(List.copyOf(ranges), hangs);
+      ranges.forEach(range -> unreadable.add(range, hangs));
     }
 
     /** Pauses the process just before its n-th store call from now. */
@@ -475,7 +463,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       latencyNanos = 0;
       readVersion = Duration.ZERO;
       callsUntilPause = 0;
-      unreadable = null;
+      unreadable.clear();
       throwing = null;
       targeted = null;
       interceptor = null;

@@ -4,9 +4,11 @@ import dev.rollcall.ActorId;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.text.Durations;
 import dev.rollcall.tools.simulate.cluster.ActionRequest;
+import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
 import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,6 +82,10 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
 
     ActorId actor() {
       return (ActorId) argument;
+    }
+
+    KeyRange keys() {
+      return UnreadableKeys.KINDS.get((String) argument);
     }
 
     ActionRequest request() {

@@ -14,6 +14,7 @@ import static dev.rollcall.tools.simulate.schedule.ScheduledAction.NODE_START;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +41,10 @@ public final class ScheduleGenerator {
   public static final Set<ScheduledAction> OPT_IN = Set.of(ScheduledAction.CAMPAIGN, ScheduledAction.PRIMARY_RESIGN,
       ScheduledAction.STEP_CLOCK, ScheduledAction.NODE_CLOSE);
 
+  /** The faults that make keys unreadable. They too appear only if the caller gives them a rate. */
+  public static final Set<ScheduledAction> UNREADABLE_KEYS =
+      Set.of(ScheduledAction.FAIL_READS, ScheduledAction.HANG_READS);
+
   /**
    * The relative frequencies of API calls and callback faults. These are generated last, so that enabling them does not
    * change the other faults that a seed produces.
@@ -54,6 +59,7 @@ public final class ScheduleGenerator {
       .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private static final int MAX_FAULTS_PER_MINUTE = 8;
+  private static final int MAX_UNREADABLE_KINDS = 6;
   /** The maximum drift of one clock, chosen so that no pair of clocks exceeds the default {@code maxDrift}. */
   private static final double DRIFT = 0.004;
 
@@ -203,6 +209,7 @@ public final class ScheduleGenerator {
         case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS, HANG_STARTS, FAIL_WORKERS ->
             callbackFault(at, action, of);
         case SLOW_READ_VERSION -> storeFault(at, action, random.nextBoolean() ? List.of() : one());
+        case FAIL_READS, HANG_READS -> unreadableKeys(at, action, random.nextBoolean() ? List.of() : of);
         default -> storeFault(at, action, of);
       }
     }
@@ -339,6 +346,14 @@ public final class ScheduleGenerator {
           : action == ScheduledAction.HANG_STARTS ? Duration.ofSeconds(20 + random.nextInt(130)) : (Object) 0.5);
       add(at, ScheduledAction.CALL_API, of, 1 + random.nextInt(12));
       add(later(at), ScheduledAction.HEAL_CALLBACKS, of, null);
+    }
+
+    /** Makes one kind of key unreadable, or several, as if they shared a storage server. */
+    private void unreadableKeys(Duration at, ScheduledAction action, List<NodeId> of) {
+      List<String> kinds = List.copyOf(UnreadableKeys.KINDS.keySet());
+      int count = random.nextBoolean() ? 1 : 2 + random.nextInt(MAX_UNREADABLE_KINDS - 1);
+      random.ints(0, kinds.size()).distinct().limit(count).forEach(kind -> add(at, action, of, kinds.get(kind)));
+      add(later(at), HEAL_STORE, of, null);
     }
 
     private void storeFault(Duration at, ScheduledAction action, List<NodeId> of) {

@@ -58,6 +58,8 @@ public final class ScheduleSteps {
           each(entry, member -> true, member -> member.storeFaults().set(entry.action().fault(), entry.number()));
       case LOSE_WATCHES, DELAY_WATCHES, FIRE_WATCHES, FAIL_WATCHES ->
           each(entry, member -> true, member -> injectWatchFault(member, entry));
+      case FAIL_READS, HANG_READS -> each(entry, member -> true, member -> member.storeFaults()
+          .makeUnreadable(List.of(entry.keys()), entry.action() == ScheduledAction.HANG_READS));
       case LOSE_COMMITS -> loseCommits(entry.time());
       case CREATE_PARTITION -> links(entry, (a, b) -> !fleet.network().isPartitioned(a, b), fleet.network()::partition);
       case CREATE_ONE_WAY_PARTITION ->

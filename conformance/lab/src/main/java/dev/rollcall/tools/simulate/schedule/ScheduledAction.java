@@ -6,6 +6,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.tools.simulate.cluster.ActionRequest;
 import dev.rollcall.tools.simulate.cluster.InjectedFault;
+import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,6 +63,10 @@ public enum ScheduledAction {
   FIRE_WATCHES(0.3, Argument.RATE),
   /** Makes watches fail. */
   FAIL_WATCHES(0.3, Argument.RATE),
+  /** Makes reads of one kind of key fail at once. Other keys stay readable, and all can be written. */
+  FAIL_READS(0, Argument.KEYS),
+  /** Makes reads of one kind of key hang until their transaction times out, as when its storage server is down. */
+  HANG_READS(0, Argument.KEYS),
   /**
    * After the given time, rolls the store back to its contents at this entry. Safety checks are then suspended until
    * the cluster has recovered.
@@ -163,8 +168,8 @@ public enum ScheduledAction {
    * their schedule entry is applied.
    */
   boolean isCountedOnInjection(Schedule.Entry entry) {
-    return argument == Argument.RATE || this == SLOW_STORE || this == SLOW_CALLBACKS || this == HANG_STARTS
-        || this == HANG_DRAINS || (this == NODE_PAUSE && entry.argument() != null);
+    return argument == Argument.RATE || argument == Argument.KEYS || this == SLOW_STORE || this == SLOW_CALLBACKS
+        || this == HANG_STARTS || this == HANG_DRAINS || (this == NODE_PAUSE && entry.argument() != null);
   }
 
   @Override
@@ -187,6 +192,9 @@ public enum ScheduledAction {
     TIME("a duration from PT0.001S to PT1H", false, json -> duration(json, Duration.ofMillis(1), Duration.ofHours(1))),
     /** The fraction of commits, watches, callbacks or workers that the fault affects. */
     RATE("a number from 0 to 1", false, json -> number(json, 0, 1)),
+    /** The kind of key that cannot be read. */
+    KEYS("one of " + String.join(", ", UnreadableKeys.KINDS.keySet()), false,
+        json -> text(checked(json, UnreadableKeys.KINDS.containsKey(text(json))))),
     /** The nodes on the other side of a partition; by default all other nodes. */
     PEERS("a list of nodes, such as [\"n1\"]", true, Argument::nodes),
     /** How much faster than real time the clocks run; 0.01 is one percent. */

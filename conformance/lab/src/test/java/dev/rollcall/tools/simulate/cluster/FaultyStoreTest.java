@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.DelayedStore.Latency;
@@ -119,5 +120,25 @@ class FaultyStoreTest {
   @Test
   void a_delayed_store_call_outside_a_scheduled_task_is_rejected() {
     assertThatIllegalStateException().isThrownBy(store::begin).withMessageContaining("only a scheduled task may sleep");
+  }
+
+  @Test
+  void a_read_of_an_unreadable_key_fails_at_once() {
+    member.storeFaults().makeUnreadable(List.of(KeyRange.single(KEY)), true);
+    member.storeFaults().makeUnreadable(List.of(KeyRange.single(OTHER)), false);
+    assertThat(run()).containsExactly("Unavailable at 100");
+  }
+
+  @Test
+  void a_read_that_hangs_fails_at_the_timeout() {
+    member.storeFaults().makeUnreadable(List.of(KeyRange.single(KEY)), true);
+    assertThat(run()).containsExactly("Unavailable at 3000");
+  }
+
+  @Test
+  void a_read_that_hangs_succeeds_once_its_key_is_readable() {
+    member.storeFaults().makeUnreadable(List.of(KeyRange.single(KEY)), true);
+    at(500, member.storeFaults()::heal);
+    assertThat(run()).containsExactly("Committed at 1300");
   }
 }

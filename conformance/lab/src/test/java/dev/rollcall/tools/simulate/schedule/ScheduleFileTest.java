@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.tools.simulate.schedule.ScheduleFile.BadScheduleException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -18,7 +20,9 @@ class ScheduleFileTest {
 
   @Test
   void a_schedule_is_unchanged_by_writing_and_reading_it() {
-    ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.WITH_APPLICATIONS);
+    Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.WITH_APPLICATIONS);
+    ScheduleGenerator.UNREADABLE_KEYS.forEach(fault -> rates.put(fault, 1.0));
+    ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), rates);
     for (long seed = 1; seed <= 200; seed++) {
       Schedule schedule = generator.generate(seed);
       String text = ScheduleFile.write(schedule);
@@ -76,6 +80,7 @@ class ScheduleFileTest {
       "{'at':'PT1S','action':'DriftClock','drift':11} | s.json, entry 1: drift is 11; give a number from -0.9 to 10",
       "{'at':'PT1S','action':'Request','request':'NodeJoin'} | s.json, entry 1: request is \"NodeJoin\"; give an ",
       "{'at':'PT1S','action':'Request','request':'PrimaryResign n2'} | s.json, entry 1: request is ",
+      "{'at':'PT1S','action':'HangReads','keys':'locks'} | s.json, entry 1: keys is \"locks\"; give one of actors, ",
       "7 | s.json, entry 1: action is missing; give one of "})
   void the_error_for_an_invalid_schedule_entry_says_where_it_is_and_how_to_fix_it(String entry, String message) {
     assertThatThrownBy(() -> ScheduleFile.read("s.json", HEAD + "\"entries\":[" + entry.replace('\'', '"') + "]}"))

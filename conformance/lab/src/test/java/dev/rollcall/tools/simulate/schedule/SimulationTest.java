@@ -6,9 +6,12 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.TestProcesses;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.InjectedFault;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
+import dev.rollcall.tools.simulate.cluster.MemberBuild;
+import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that simulations are repeatable, inject every kind of fault, and detect violations. */
@@ -78,7 +82,8 @@ class SimulationTest {
   }
 
   static Stream<ScheduledAction> faults() {
-    return ScheduleGenerator.RATES.keySet().stream().sorted();
+    return Stream.concat(ScheduleGenerator.RATES.keySet().stream(), ScheduleGenerator.UNREADABLE_KEYS.stream())
+        .sorted();
   }
 
   @ParameterizedTest
@@ -137,6 +142,26 @@ class SimulationTest {
         .anyMatch(schedule -> schedule.links().get(0).readVersion().toSeconds() >= 2);
     assertThat(schedules.stream().flatMap(schedule -> schedule.links().stream()).mapToLong(
         link -> link.roundTrip().toMillis()).max().orElseThrow()).isBetween(600L, 833L);
+  }
+
+  @Test
+  void random_schedules_make_every_kind_of_key_unreadable_in_both_ways() {
+    for (ScheduledAction fault : ScheduleGenerator.UNREADABLE_KEYS) {
+      ScheduleGenerator only = new ScheduleGenerator(3, MINUTES, Map.of(fault, 1.0));
+
+      assertThat(LongStream.rangeClosed(1, 20).mapToObj(only::generate).flatMap(each -> each.entries().stream())
+          .filter(entry -> entry.action() == fault).map(Entry::argument)).containsAll(UnreadableKeys.KINDS.keySet());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"18, ''", "22, RetriesBackOff"})
+  void heartbeats_at_over_twenty_times_the_normal_rate_are_a_violation(int multiple, String broken) {
+    MemberBuild hasty = assembly -> MemberActions.STANDARD.start(Builds.with(assembly, "settings",
+        assembly.settings().withHeartbeatInterval(assembly.settings().heartbeatInterval().dividedBy(multiple))));
+    Schedule idle = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(20), List.of());
+
+    assertThat(String.join(",", new Simulation(idle, hasty, false).run().broken())).isEqualTo(broken);
   }
 
   @Test

@@ -1,0 +1,205 @@
+package dev.rollcall.tools.simulate.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Complaint;
+import dev.rollcall.MemberHealth;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.simulate.cluster.Fleet;
+import dev.rollcall.tools.simulate.cluster.FleetMember;
+import dev.rollcall.tools.simulate.cluster.Fleets;
+import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that members back off, and say what they cannot read, while only some keys are unreadable. */
+class UnreadableKeysTest {
+  private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final List<ActorId> SHARDS = Stream.of("a", "b", "c", "d").map(ActorId::of).toList();
+  private static final String REPORT = " cannot be read, although heartbeats succeed";
+
+  private final Fleet fleet = Fleets.checked(CONFIG, false, 1);
+  private final Map<FleetMember, Integer> heartbeats = new HashMap<>();
+
+  @BeforeEach
+  void countHeartbeats() {
+    fleet.latency(new Latency(Duration.ofMillis(2), Duration.ZERO));
+    fleet.afterEachStep((member, step) -> heartbeats.merge(member, step.equals("SendHeartbeat") ? 1 : 0, Integer::sum));
+  }
+
+  @AfterEach
+  void shutDown() {
+    Fleets.assertNoViolations(fleet);
+    fleet.shutDown();
+  }
+
+  private FleetMember start(Consumer<MemberBuilder> options) {
+    FleetMember member = fleet.add();
+    member.launch(options).join();
+    fleet.time().pass(Duration.ofSeconds(1));
+    return member;
+  }
+
+  /** Starts three hosts of the shards, which all campaign in one election. The first is primary, and leads. */
+  private void startThree() {
+    for (int i = 0; i < 3; i++) {
+      FleetMember member = start(builder -> builder.requiredActors(SHARDS).actorFactory((shard, fence) -> () -> {}));
+      fleet.elections().campaign(member, ActorId.of("reports"));
+    }
+    fleet.time().pass(CONFIG.leaseDuration());
+  }
+
+  /** @param kinds separated by spaces */
+  private void makeUnreadable(String kinds, boolean hangs) {
+    List<KeyRange> ranges = Stream.of(kinds.split(" ")).map(UnreadableKeys.KINDS::get).toList();
+    fleet.members().forEach(each -> each.storeFaults().makeUnreadable(ranges, hangs));
+  }
+
+  private void heal() {
+    fleet.members().forEach(each -> each.storeFaults().heal());
+  }
+
+  /** Lets a minute pass, and returns the highest rate of heartbeats as a multiple of the normal one. */
+  private double heartbeatRate() {
+    heartbeats.clear();
+    fleet.time().pass(MINUTE);
+    return heartbeats.values().stream().max(Integer::compare).orElse(0)
+        / (double) MINUTE.dividedBy(fleet.settings().heartbeatInterval());
+  }
+
+  private static List<String> unreadableAt(FleetMember member) {
+    return member.api().health().complaints().stream()
+        .filter(issue -> issue.code() == Complaint.Code.STORE_UNREACHABLE).map(Complaint::text)
+        .filter(text -> text.contains(REPORT)).map(text -> text.substring(0, text.indexOf(REPORT))).toList();
+  }
+
+  static Set<String> kinds() {
+    return UnreadableKeys.KINDS.keySet();
+  }
+
+  @ParameterizedTest
+  @MethodSource("kinds")
+  @Tag("slow")
+  void no_kind_of_key_causes_a_flood_of_heartbeats_during_a_failover_and_a_join(String kind) {
+    startThree();
+    FleetMember joiner = fleet.add();
+    makeUnreadable(kind, false);
+    fleet.node(1).crash();
+    joiner.start();
+
+    assertThat(heartbeatRate()).isLessThan(10);
+    heal();
+    Fleets.awaitRecovery(fleet);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"arrivals", "elections/woken elections/vacancies"})
+  void a_task_whose_reads_fail_at_once_backs_off(String kinds) {
+    startThree();
+    makeUnreadable(kinds, false);
+
+    assertThat(heartbeatRate()).isBetween(1.5, 5.0);
+  }
+
+  /** Here a step fails, which throws nothing. The task keeps running during an outage. */
+  @Test
+  void a_candidate_whose_election_cannot_read_its_keys_backs_off() {
+    start(builder -> {}).simulated().resign();
+    fleet.time().pass(Duration.ofSeconds(1));
+    makeUnreadable("suspicions", false);
+
+    assertThat(heartbeatRate()).isBetween(1.5, 10.0);
+    assertThat(fleet.primary()).isEmpty();
+    heal();
+    Fleets.await(fleet, "a primary", () -> fleet.primary().isPresent(), Fleets.polls(fleet, 2));
+  }
+
+  @Test
+  void a_lone_member_that_looks_for_nodes_that_cannot_join_backs_off() {
+    fleet.network().enableProbes();
+    start(builder -> builder.joinAwaitsProbes(true));
+    makeUnreadable("suspicions", false);
+
+    assertThat(heartbeatRate()).isBetween(1.5, 10.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"arrivals, false, the actors that were moved to this node",
+      "arrivals, true, the actors that were moved to this node",
+      "elections/woken elections/vacancies, false, the wait queues of elections and locks",
+      "evictions, true, the view and the primary"})
+  void health_says_what_cannot_be_read_after_a_failure_timeout_and_the_member_stays_ready(
+      String kinds, boolean hangs, String subject) {
+    startThree();
+    FleetMember member = fleet.node(2);
+    makeUnreadable(kinds, hangs);
+
+    assertThat(fleet.passUntil(() -> !unreadableAt(member).isEmpty(), MINUTE).orElseThrow())
+        .isBetween(CONFIG.failureTimeout(), Fleets.timeouts(fleet, 1, 2).plus(fleet.settings().refreshInterval()));
+    assertThat(fleet.passUntil(() -> {
+      MemberHealth health = member.api().health();
+      return !unreadableAt(member).equals(List.of(subject)) || !health.isReady() || health.needsRestart();
+    }, MINUTE)).as("the report lasts").isEmpty();
+
+    heal();
+    Fleets.await(fleet, "the report ends", () -> unreadableAt(member).isEmpty(), Fleets.polls(fleet, 5));
+  }
+
+  /** Migrations have their own backoff, and a primary gives way at the very time that its report is due. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void each_primary_reports_that_it_cannot_read_the_actors_of_a_failed_node(boolean hangs) {
+    startThree();
+    makeUnreadable("placed", hangs);
+    fleet.node(1).crash();
+
+    for (int term = 2; term <= 3; term++) {
+      long expected = term;
+      Fleets.await(fleet, "term " + term, () -> fleet.registry().primary().term() == expected, MINUTE);
+      FleetMember primary = fleet.member(fleet.registry().primary().holder().orElseThrow().node());
+      Fleets.await(fleet, "the report", () -> unreadableAt(primary).contains("the actors that need a new host"),
+          Fleets.timeouts(fleet, 1, 3));
+    }
+  }
+
+  /** Only the poll that the failure detector shares with the waiters reads this key. */
+  @Test
+  void the_failure_detector_does_not_report_the_keys_of_other_tasks_as_its_own() {
+    startThree();
+    makeUnreadable("elections/vacancies", false);
+
+    assertThat(fleet.passUntil(() -> !unreadableAt(fleet.node(2)).isEmpty(), MINUTE)).isEmpty();
+    assertThat(heartbeatRate()).as("its polls do fail").isGreaterThan(1.2);
+  }
+
+  @Test
+  void an_outage_of_the_whole_store_is_not_reported_as_unreadable_keys_and_ends_with_the_first_heartbeat() {
+    startThree();
+    fleet.members().forEach(FleetMember::cut);
+    assertThat(fleet.passUntil(() -> !unreadableAt(fleet.node(2)).isEmpty(), MINUTE)).isEmpty();
+
+    fleet.members().forEach(FleetMember::heal);
+
+    Fleets.await(fleet, "recovery",
+        () -> fleet.hasRecovered() && fleet.members().stream().allMatch(each -> unreadableAt(each).isEmpty()),
+        CONFIG.longestBackoff().multipliedBy(2));
+  }
+}
