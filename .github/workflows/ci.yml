@@ -170,6 +170,7 @@ jobs:
           - {step: seeded-specs}
           - {step: seeded-class}
           - {step: seeded-exec}
+          - {step: search}
           - {step: endurance}
           - {step: coverage}
     env:

@@ -12,6 +12,7 @@ import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.operate.JournalLines;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.scenario.GuaranteeScenario;
+import dev.rollcall.tools.simulate.scenario.GuaranteeScenario.Outcome;
 import dev.rollcall.tools.simulate.schedule.FailedSchedules;
 import dev.rollcall.tools.simulate.schedule.GuidedSource;
 import dev.rollcall.tools.simulate.schedule.LinkOptions;
@@ -38,8 +39,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -68,21 +71,32 @@ import picocli.CommandLine.Spec;
         "  scripts/rollcall simulate --seed 42 --save schedule.json",
         "  scripts/rollcall simulate --faults NodeCrash=10,SlowStore=0",
         "  scripts/rollcall simulate --faults Campaign=10",
+        "  scripts/rollcall simulate --faults FailReads=8,HangReads=8",
+        "  scripts/rollcall simulate --scenario all --first-seed 5000 --minutes 10",
         "  scripts/rollcall simulate --without SendHeartbeat.alive"})
 public final class SimulateCommand implements Callable<Integer> {
   private static final int SEEDS = 500;
   private static final int FULL = 20_000;
   private static final int MAX_EXPLAINED = 3;
   private static final int MAX_RATE = 1000;
-  private static final List<String> SCENARIO_OPTIONS = List.of("--scenario", "--seed", "--seeds", "--without");
+  private static final List<String> SCENARIO_OPTIONS =
+      List.of("--scenario", "--seed", "--seeds", "--first-seed", "--minutes", "--threads", "--without");
+  /** The options that determine the run of a seed. */
+  private static final List<String> SEED_OPTIONS =
+      List.of("--nodes", "--lasts", "--faults", "--round-trip", "--read-version", "--without");
 
   @Spec
   private CommandSpec command;
 
   @Option(names = "--seeds", paramLabel = "N",
-      description = "Run the schedules of the seeds from 1 to N (default: " + SEEDS + ").")
+      description = "Run the schedules of N consecutive seeds (default: " + SEEDS + ").")
   @Range("1..10000000")
   private Integer seeds;
+
+  @Option(names = "--first-seed", paramLabel = "N",
+      description = "Begin at this seed (default: 1, or 0 for scenarios).")
+  @Range("0..1000000000000000")
+  private Long firstSeed;
 
   @Option(names = "--full", description = "Same as --seeds " + FULL + ".")
   private boolean full;
@@ -97,7 +111,8 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Option(names = "--scenario", paramLabel = "NAME",
       description = "Run the scenario with this name, or the scenarios of the guarantee with this name. 'all' runs "
-          + "every scenario. With --seed, show that run's timeline. With --seeds, run each variant N times.")
+          + "every scenario. With --seed, show that run's timeline. With --seeds, run each variant N times. With "
+          + "--minutes, run each variant once, and then again with further seeds until the time is up.")
   private String scenario;
 
   @Option(names = "--minutes", paramLabel = "N",
@@ -128,7 +143,8 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Option(names = "--faults", paramLabel = "NAME=RATE", split = ",",
       description = "Relative rates of these faults or requests in random schedules. A fault with rate 0 is never "
-          + "chosen at random, but may still be part of another fault. ScheduledAction.java has the defaults.")
+          + "chosen at random, but may still be part of another fault. ScheduledAction.java has the defaults. "
+          + "FailReads and HangReads, which make some kinds of key unreadable, are off by default.")
   private Map<String, Double> faults = Map.of();
 
   @Mixin
@@ -151,6 +167,9 @@ public final class SimulateCommand implements Callable<Integer> {
     ScheduleGenerator generator = new ScheduleGenerator(nodes, lasts, rates());
     if (Stream.of(seeds, full ? FULL : null, seed, file, minutes).filter(Objects::nonNull).count() > 1) {
       throw new BadInputException("give only one of --seeds, --full, --seed, --schedule and --minutes");
+    }
+    if (firstSeed != null && (seed != null || file != null)) {
+      throw new BadInputException("--first-seed begins a series of runs: remove it, or give --seeds or --minutes");
     }
     if (scenario != null) {
       return scenarios(actions);
@@ -181,6 +200,7 @@ public final class SimulateCommand implements Callable<Integer> {
   private Map<ScheduledAction, Double> rates() {
     Map<ScheduledAction, Double> rates = new TreeMap<>(ScheduleGenerator.WITH_APPLICATIONS);
     ScheduleGenerator.OPT_IN.forEach(fault -> rates.put(fault, 0.0));
+    ScheduleGenerator.UNREADABLE_KEYS.forEach(fault -> rates.put(fault, 0.0));
     faults.forEach((name, rate) -> {
       ScheduledAction fault = rates.keySet().stream().filter(known -> known.toString().equals(name)).findFirst()
           .orElseThrow(() -> new BadInputException("--faults: no fault is named " + name + "; give some of "
@@ -224,56 +244,108 @@ public final class SimulateCommand implements Callable<Integer> {
       throw new BadInputException("--scenario: " + scenario + " is neither a scenario nor a property that has scenarios"
           + "; give a property such as NoSplitBrain, or all, which runs and names every scenario");
     }
-    List<GuaranteeScenario.Outcome> failed = new ArrayList<>();
-    for (GuaranteeScenario each : selected) {
-      List<GuaranteeScenario.Outcome> runs =
-          seed == null ? each.runVariants(actions, seeds == null ? 1 : seeds) : List.of(each.run(actions, seed));
-      GuaranteeScenario.Outcome last = runs.get(runs.size() - 1);
-      if (last.failure().isPresent()) {
-        failed.add(last);
-      } else {
-        if (seed != null) {
-          last.timeline().forEach(System.out::println);
-        }
-        System.out.println("ok   " + each.name() + ": " + count(runs.size(), "run"));
-      }
-    }
+    List<Outcome> failed = seed == null ? search(selected, actions) : showTimelines(selected, actions);
     describe(failed, guard.asArguments()).forEach(text -> System.out.println("FAIL " + text));
     return Rollcall.exitCode(failed.isEmpty());
   }
 
-  /** Describes one failed scenario in full, and each of the others in one line. */
-  static List<String> describe(List<GuaranteeScenario.Outcome> failed, String arguments) {
-    List<GuaranteeScenario.Outcome> sorted = failed.stream().sorted(GuaranteeScenario.Outcome.REPORT_ORDER).toList();
-    return Stream.concat(sorted.stream().limit(1).map(first -> first.report(Rollcall.COMMAND) + arguments),
-        sorted.stream().skip(1).map(GuaranteeScenario.Outcome::headline)).toList();
+  /** Runs each scenario with the one seed, and returns the failures. */
+  private List<Outcome> showTimelines(List<GuaranteeScenario> selected, MemberActions actions) {
+    List<Outcome> failed = new ArrayList<>();
+    for (GuaranteeScenario each : selected) {
+      Outcome outcome = each.run(actions, seed);
+      if (outcome.failure().isPresent()) {
+        failed.add(outcome);
+      } else {
+        outcome.timeline().forEach(System.out::println);
+        printPass(each.name(), 1);
+      }
+    }
+    return failed;
+  }
+
+  /** Runs the scenarios in rounds, and returns the failures. Only --minutes asks for more than one round. */
+  private List<Outcome> search(List<GuaranteeScenario> selected, MemberActions actions) {
+    List<ScenarioSearch> all = selected.stream()
+        .map(each -> new ScenarioSearch(each, actions, Objects.requireNonNullElse(firstSeed, 0L))).toList();
+    BooleanSupplier hasTime = timeLimit();
+    try (Progress progress = Workspace.progress("simulate", minutes == null ? all.size() : 0)) {
+      List<ScenarioSearch> passing = all;
+      do {
+        List<Supplier<String>> jobs = passing.stream().<Supplier<String>>map(each -> () -> {
+          if (each.runs() == 0 || hasTime.getAsBoolean()) {
+            each.advance(Objects.requireNonNullElse(seeds, 1));
+          }
+          return each.name();
+        }).toList();
+        SimulationRuns.inParallel(parallel(), jobs, progress::done);
+        passing = passing.stream().filter(each -> each.failure().isEmpty()).toList();
+      } while (!passing.isEmpty() && hasTime.getAsBoolean());
+    }
+    all.stream().filter(each -> each.failure().isEmpty()).forEach(each -> printPass(each.name(), each.runs()));
+    return all.stream().flatMap(each -> each.failure().stream()).toList();
+  }
+
+  private static void printPass(String scenario, long runs) {
+    System.out.println("ok   " + scenario + ": " + count(runs, "run"));
+  }
+
+  /** Describes one failed scenario in full. The others get their headline and the command that repeats them. */
+  static List<String> describe(List<Outcome> failed, String arguments) {
+    List<Outcome> sorted = failed.stream().sorted(Outcome.REPORT_ORDER).toList();
+    return Stream.concat(sorted.stream().limit(1).map(first -> first.report(Rollcall.COMMAND)),
+        sorted.stream().skip(1).map(other -> other.headline() + "\n" + other.repetition(Rollcall.COMMAND)))
+        .map(text -> text + arguments).toList();
   }
 
   private int seeds(ScheduleGenerator generator, MemberActions actions) throws IOException {
     int count = full ? FULL : seeds == null ? SEEDS : seeds;
     SimulationRuns runs = new SimulationRuns(actions, false);
-    return report(runs, count, LongStream.rangeClosed(1, count).mapToObj(generator::generate), actions, result -> {});
+    return report(runs, count, consecutive(generator).limit(count), actions, result -> {});
   }
 
   private int minutes(ScheduleGenerator generator, MemberActions actions) throws IOException {
-    AtomicInteger last = new AtomicInteger();
-    GuidedSource guided = new GuidedSource(generator, 1);
-    long end = System.nanoTime() + (long) (minutes * TimeUnit.MINUTES.toNanos(1));
+    GuidedSource guided = new GuidedSource(generator, firstScheduleSeed());
+    BooleanSupplier hasTime = timeLimit();
     Stream<Schedule> schedules =
-        Stream.generate(() -> uniform ? generator.generate(last.incrementAndGet()) : guided.next())
-            .takeWhile(next -> System.nanoTime() < end);
+        (uniform ? consecutive(generator) : Stream.generate(guided::next)).takeWhile(next -> hasTime.getAsBoolean());
     int exit = report(new SimulationRuns(actions, true), 0, schedules, actions, guided::ran);
     System.out.printf(Locale.ROOT, "     %s visited%n", count(guided.states(), "abstract state"));
     return exit;
   }
 
+  private Stream<Schedule> consecutive(ScheduleGenerator generator) {
+    return LongStream.iterate(firstScheduleSeed(), next -> next + 1).mapToObj(generator::generate);
+  }
+
+  private long firstScheduleSeed() {
+    return Objects.requireNonNullElse(firstSeed, 1L);
+  }
+
+  /** Starts the time of --minutes, and returns a test of whether any is left. Without that option, none is. */
+  private BooleanSupplier timeLimit() {
+    long end = System.nanoTime() + (minutes == null ? 0 : (long) (minutes * TimeUnit.MINUTES.toNanos(1)));
+    return () -> System.nanoTime() - end < 0;
+  }
+
+  private int parallel() {
+    return Objects.requireNonNullElse(threads,
+        SimulationRuns.THREADS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors());
+  }
+
+  /** Returns the command that generates and runs the schedule of a seed again, and so needs no saved file. */
+  private String commandFor(long failedSeed) {
+    return Rollcall.COMMAND + " simulate --seed " + failedSeed + command.commandLine().getParseResult().matchedOptions()
+        .stream().distinct().filter(option -> SEED_OPTIONS.contains(option.longestName()))
+        .map(option -> " " + option.longestName() + " " + String.join(",", option.originalStringValues()))
+        .collect(Collectors.joining());
+  }
+
   private int report(SimulationRuns runs, int count, Stream<Schedule> schedules, MemberActions actions,
       Consumer<SimulationResult> each) throws IOException {
     long began = System.nanoTime();
-    int parallel = Objects.requireNonNullElse(threads,
-        SimulationRuns.THREADS_PER_PROCESSOR * Runtime.getRuntime().availableProcessors());
     try (Progress progress = Workspace.progress("simulate", count)) {
-      runs.run(parallel, schedules.map(latency::apply).iterator(), result -> {
+      runs.run(parallel(), schedules.map(latency::apply).iterator(), result -> {
         each.accept(result);
         progress.at("schedules", runs.failures().size() + " failed");
         progress.done("");
@@ -287,6 +359,10 @@ public final class SimulateCommand implements Callable<Integer> {
     int explained = 0;
     for (SimulationResult failure : runs.failures()) {
       System.out.println("FAIL seed " + failure.schedule().seed() + ": " + String.join(", ", failure.broken()));
+      // The guided search mutates schedules, so a seed alone does not repeat them.
+      if (minutes == null || uniform) {
+        System.out.println("     run it again with: " + commandFor(failure.schedule().seed()));
+      }
       if (explained++ < MAX_EXPLAINED) {
         failed.explain(failure, smaller -> !Collections.disjoint(smaller.broken(), failure.broken()));
       }

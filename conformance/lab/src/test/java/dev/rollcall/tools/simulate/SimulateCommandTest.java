@@ -54,7 +54,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void a_violated_rule_is_shown_in_full_and_a_missed_deadline_beside_it_in_one_line() {
+  void a_violated_rule_is_shown_in_full_and_a_missed_deadline_beside_it_with_only_its_command() {
     GuaranteeScenario scenario = GuaranteeScenario.named("no_split_brain").get(0);
     ScenarioFailure late = new ScenarioFailure(Duration.ZERO, Optional.empty(), "Late", "", "");
     ScenarioFailure wrong = new ScenarioFailure(Duration.ZERO, Optional.of(Guarantee.EPOCHS_RISE), "Wrong", "", "");
@@ -62,8 +62,45 @@ class SimulateCommandTest {
     List<String> texts = SimulateCommand.describe(List.of(new Outcome(scenario, 1, 1, Optional.of(late), List.of()),
         new Outcome(scenario, 2, 1, Optional.of(wrong), List.of("an event"))), " --without X");
 
-    assertThat(texts).hasSize(2).endsWith("Late in the scenario no_split_brain, seed 1.");
+    assertThat(texts).hasSize(2).endsWith("Late in the scenario no_split_brain, seed 1.\n"
+        + "Repeat with: scripts/rollcall simulate --scenario no_split_brain --seed 1 --without X");
     assertThat(texts.get(0)).startsWith("Wrong").contains("an event").endsWith("--seed 2 --without X");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_failure_of_a_series_prints_a_command_that_needs_no_saved_file() {
+    String options = " --faults FailReads=1,CallApi=0 --nodes 3 --lasts 3m --without SendHeartbeat.alive";
+    CommandRun run = simulate("--first-seed 500 --seeds 4" + options);
+
+    String again = run.out().lines().filter(line -> line.contains("run it again with: ")).findFirst().orElseThrow()
+        .replaceFirst(".*scripts/rollcall simulate ", "");
+    assertThat(again).matches("--seed 50[0-3]" + options);
+    assertThat(simulate(again).exit()).isEqualTo(Rollcall.VIOLATION);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_search_of_scenarios_begins_at_the_first_seed_and_runs_each_variant_even_if_the_time_is_up() {
+    String options = "simulate --first-seed 7000 --minutes 0.01 --scenario ";
+
+    CommandRun passing = CommandRun.of((options + "a_failover_needs_no_key_of_actors_or_elections").split(" "));
+    CommandRun failing = CommandRun.of((options + "no_split_brain --without ElectPrimary.vacant").split(" "));
+
+    assertThat(runsOf(passing)).isGreaterThanOrEqualTo(38);
+    assertThat(failing.out()).containsPattern("Repeat with: .* --seed 7\\d{3} --without");
+  }
+
+  private static int runsOf(CommandRun run) {
+    assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
+    return Integer.parseInt(run.out().strip().replaceFirst(".*: (\\d+) runs", "$1"));
+  }
+
+  @Test
+  void a_first_seed_is_refused_for_a_single_run() {
+    CommandRun run = simulate("--first-seed 5 --seed 5");
+    assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(run.err()).contains("--first-seed begins a series of runs");
   }
 
   @Test
@@ -79,7 +116,8 @@ class SimulateCommandTest {
   @Tag("slow")
   void the_rate_of_each_fault_can_be_chosen() {
     assertThat(simulate("--seeds 3 --faults NodeCrash=3,SlowStore=0").out()).contains("NodeCrash")
-        .doesNotContain("SlowStore");
+        .doesNotContain("SlowStore", "FailReads", "HangReads");
+    assertThat(simulate("--seeds 3 --faults FailReads=20,HangReads=20").out()).contains("FailReads", "HangReads");
     assertThat(simulate("--faults Explosion=1").err())
         .startsWith("error: --faults: no fault is named Explosion; give some of NodeStart, ").contains("ActivateActor");
     assertThat(simulate("--faults NodeCrash=-1").err()).contains("NodeCrash is -1.0; give a number from 0 to 1000");

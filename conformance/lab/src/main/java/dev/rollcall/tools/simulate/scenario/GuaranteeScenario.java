@@ -53,8 +53,12 @@ public final class GuaranteeScenario {
     public String report(String command) {
       ScenarioFailure found = failure.orElseThrow();
       return String.join("\n", headline(), "The timeline; * is a fault or a call:", String.join("\n", timeline),
-          "at " + VirtualTime.seconds(found.at()) + " s: " + found.details(),
-          "Repeat with: " + command + " simulate --scenario " + scenario.name() + " --seed " + seed);
+          "at " + VirtualTime.seconds(found.at()) + " s: " + found.details(), repetition(command));
+    }
+
+    /** Returns a line with the command that repeats the run. */
+    public String repetition(String command) {
+      return "Repeat with: " + command + " simulate --scenario " + scenario.name() + " --seed " + seed;
     }
   }
 
@@ -95,9 +99,14 @@ public final class GuaranteeScenario {
 
   /** Runs each combination of choices with the given number of seeds, and stops after the first failure. */
   public List<Outcome> runVariants(MemberBuild build, int seedsEach) {
+    return runVariants(build, 0, seedsEach);
+  }
+
+  /** Begins at the given seed. Consecutive seeds cover all combinations, wherever they begin. */
+  public List<Outcome> runVariants(MemberBuild build, long firstSeed, int seedsEach) {
     List<Outcome> outcomes = new ArrayList<>();
     long variants = 1;
-    for (long seed = 0; seed < variants * seedsEach; seed++) {
+    for (long seed = firstSeed; seed - firstSeed < variants * seedsEach; seed++) {
       Outcome outcome = run(build, seed);
       outcomes.add(outcome);
       if (outcome.failure().isPresent()) {
