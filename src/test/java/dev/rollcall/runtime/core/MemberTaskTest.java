@@ -3,11 +3,13 @@ package dev.rollcall.runtime.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.Complaint.Code;
+import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -28,7 +30,13 @@ class MemberTaskTest {
   private final List<Throwable> reasons = new ArrayList<>();
   private RuntimeException failure;
   private int tries;
+  private boolean waitsForHeartbeat = true;
   private final MemberTask task = new MemberTask(context) {
+    @Override
+    public boolean waitsForHeartbeat() {
+      return waitsForHeartbeat;
+    }
+
     @Override
     protected long run() {
       tries++;
@@ -134,6 +142,40 @@ class MemberTaskTest {
     n1.pauseFor(POLL.multipliedBy(4));
     succeeds();
     assertThat(readFails()).isLessThan(SHORT);
+  }
+
+  @Test
+  void a_task_that_does_not_wait_for_a_heartbeat_keeps_running_during_its_backoff_and_is_woken_at_its_end() {
+    waitsForHeartbeat = false;
+    failure = StoreUnavailableException.withoutStackTrace("injected failure");
+    task.runGuarded();
+    context.steps.storeAnswered();
+    failure = null;
+
+    Duration pause = Duration.ofNanos(task.runGuarded());
+
+    assertThat(tries).isEqualTo(2);
+    assertThat(task.mayRead()).isFalse();
+    assertThat(pause).isLessThan(SHORT);
+    n1.pauseFor(pause);
+    assertThat(task.mayRead()).isTrue();
+  }
+
+  @Test
+  void a_commit_with_an_unknown_outcome_starts_no_backoff() {
+    HookedLink link = new HookedLink(new MemoryStore());
+    MemberContext n2 = new ManualMember("n2", link).core();
+    MemberTask joining = new MemberTask(n2) {
+      @Override
+      protected long run() {
+        member.take(NodeJoin.class, outcome -> {});
+        return Deadline.NEVER;
+      }
+    };
+    link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
+
+    assertThat(joining.runGuarded()).isEqualTo(Deadline.NEVER);
+    assertThat(n2.steps.isSettled()).isFalse();
   }
 
   @Test

@@ -7,7 +7,10 @@ import dev.rollcall.Complaint;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
@@ -18,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -188,6 +192,38 @@ class UnreadableKeysTest {
 
     assertThat(fleet.passUntil(() -> !unreadableAt(fleet.node(2)).isEmpty(), MINUTE)).isEmpty();
     assertThat(heartbeatRate()).as("its polls do fail").isGreaterThan(1.2);
+  }
+
+  @Test
+  void the_report_ends_with_the_lease_because_heartbeats_no_longer_succeed() {
+    startThree();
+    FleetMember member = fleet.node(2);
+    makeUnreadable("arrivals", false);
+    Fleets.await(fleet, "the report", () -> !unreadableAt(member).isEmpty(), MINUTE);
+
+    member.cut();
+    fleet.time().pass(CONFIG.leaseDuration().plus(CONFIG.longestBackoff()));
+
+    assertThat(unreadableAt(member)).isEmpty();
+  }
+
+  @Test
+  void heartbeats_that_often_fail_are_not_reported_as_unreadable_keys() {
+    FleetMember member = start(builder -> {});
+    Bytes heartbeat = fleet.keys().heartbeat(member.node());
+    AtomicInteger writes = new AtomicInteger();
+    member.storeFaults().intercept(transaction -> new ForwardingTransaction(transaction) {
+      @Override
+      public void set(Bytes key, Bytes value) {
+        if (key.equals(heartbeat) && writes.incrementAndGet() % 4 != 0) {
+          throw StoreUnavailableException.withoutStackTrace("injected failure");
+        }
+        super.set(key, value);
+      }
+    });
+
+    assertThat(fleet.passUntil(() -> !unreadableAt(member).isEmpty(), MINUTE)).isEmpty();
+    assertThat(writes).hasValueGreaterThan(40);
   }
 
   @Test
