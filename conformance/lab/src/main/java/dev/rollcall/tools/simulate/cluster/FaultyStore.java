@@ -60,14 +60,16 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   /** The wrapper that adds latency, or null until the link first has latency. */
   private DelayedStore delayed;
   private MemorySnapshot atWakeUp;
-  private Change beforeSleep;
+  private Snapshots beforeSleep;
   private long transactions;
   private long waitedNanos;
   private boolean committingLate;
   private boolean ended;
 
-  /** The store's contents just before and just after a commit. */
-  public record Change(MemorySnapshot before, MemorySnapshot after) {}
+  /** The store's contents just before and just after a commit, and the time at which its transaction began. */
+  public record Change(MemorySnapshot before, MemorySnapshot after, long beganNanos) {}
+
+  private record Snapshots(MemorySnapshot before, MemorySnapshot after) {}
 
   /** Where a transaction throws. No schedule has this fault, so that seeds keep their meaning. */
   public enum ThrowPoint {
@@ -138,7 +140,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
   @Override
   public void sleep(long nanos) {
     waitedNanos += nanos;
-    Change own = new Change(atWakeUp, fleet.store().snapshot());
+    Snapshots own = new Snapshots(atWakeUp, fleet.store().snapshot());
     fleet.time().sleep(nanos);
     awaitResumption();
     beforeSleep = own;
@@ -215,7 +217,8 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     resume();
   }
 
-  private CommitOutcome commit(Transaction transaction, boolean writes, boolean writesFaultyKey, long deadline) {
+  private CommitOutcome commit(
+      Transaction transaction, boolean writes, boolean writesFaultyKey, long beganNanos, long deadline) {
     call(deadline);
     mayThrow(ThrowPoint.BEFORE_COMMIT);
     TargetedFault targeted = faults.targeted;
@@ -237,7 +240,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     long sent = nanos();
     MemorySnapshot before = fleet.store().snapshot();
     CommitOutcome outcome = transaction.tryCommit();
-    Change change = nanos() > sent ? beforeSleep : new Change(before, fleet.store().snapshot());
+    Snapshots change = nanos() > sent ? beforeSleep : new Snapshots(before, fleet.store().snapshot());
     mayThrow(ThrowPoint.AFTER_COMMIT);
     if (!writes || !(outcome instanceof CommitOutcome.Committed)) {
       return outcome;
@@ -245,7 +248,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
     if (injects.test(UNKNOWN_COMMITTED) || !isAnswered(deadline)) {
       return CommitOutcome.Unknown.INSTANCE;
     }
-    fleet.onCommit(member, change);
+    fleet.onCommit(member, new Change(change.before, change.after, beganNanos));
     return outcome;
   }
 
@@ -299,6 +302,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
   /** Injects faults into one transaction. Only reads and the commit make a round trip to the store. */
   private final class FaultyTransaction extends ForwardingTransaction {
+    private final long beganNanos = nanos();
     private final long deadline;
     private boolean writesFaultyKey;
 
@@ -379,7 +383,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
     @Override
     public CommitOutcome tryCommit() {
-      return FaultyStore.this.commit(delegate, hasWrites(), writesFaultyKey, deadline);
+      return FaultyStore.this.commit(delegate, hasWrites(), writesFaultyKey, beganNanos, deadline);
     }
 
     @Override

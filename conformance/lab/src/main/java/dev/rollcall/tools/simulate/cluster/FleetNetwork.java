@@ -85,9 +85,9 @@ public final class FleetNetwork {
     return !cut.containsKey(new Link(from, to)) && peer != null && peer.isRunning() && !peer.isSuspended();
   }
 
-  /** Returns whether a process has learned from its probes that the node is unreachable. */
-  boolean hasProbeFailed(FleetMember from, NodeId to) {
-    return hasProbes(from) && !probes.get(from).answered(to).orElse(true);
+  /** Returns whether a process had learned from its probes, by the given time, that the node is unreachable. */
+  boolean hadProbeFailed(FleetMember from, NodeId to, long atNanos) {
+    return hasProbes(from) && !probes.get(from).answered(to, atNanos).orElse(true);
   }
 
   /** Returns whether the probes of any running process arrive at the node. */
@@ -95,9 +95,9 @@ public final class FleetNetwork {
     return probes.entrySet().stream().anyMatch(each -> each.getKey().isRunning() && each.getValue().hasReached(node));
   }
 
-  /** Returns whether one node's probes of another have timed out. */
-  boolean hasProbeTimedOut(NodeId from, NodeId to) {
+  /** Returns whether one node's probes of another had timed out by the given time. */
+  boolean hasProbeTimedOut(NodeId from, NodeId to, long atNanos) {
     SimulatedProbes own = probes.get(fleet.member(from));
-    return own != null && own.hasTimedOut(to);
+    return own != null && own.hasTimedOut(to, atNanos);
   }
 }

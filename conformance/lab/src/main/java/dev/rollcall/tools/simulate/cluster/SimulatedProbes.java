@@ -41,8 +41,14 @@ public final class SimulatedProbes implements PeerProbes {
 
   @Override
   public Optional<Boolean> answered(NodeId peer) {
+    return answered(peer, time.nowNanos());
+  }
+
+  /** Returns the result that was known at an earlier time, provided that the links have not changed since. */
+  Optional<Boolean> answered(NodeId peer, long atNanos) {
     boolean answers = network.answers(self, peer);
-    return hasEnded(peer, answers) ? Optional.of(answers && !network.hasProbeTimedOut(peer, self)) : Optional.empty();
+    return hasEnded(peer, answers, atNanos) ? Optional.of(answers && !network.hasProbeTimedOut(peer, self, atNanos))
+        : Optional.empty();
   }
 
   @Override
@@ -51,16 +57,16 @@ public final class SimulatedProbes implements PeerProbes {
   }
 
   boolean hasReached(NodeId peer) {
-    return network.answers(self, peer) && hasEnded(peer, true);
+    return network.answers(self, peer) && hasEnded(peer, true, time.nowNanos());
   }
 
-  boolean hasTimedOut(NodeId peer) {
-    return !network.answers(self, peer) && hasEnded(peer, false);
+  boolean hasTimedOut(NodeId peer, long atNanos) {
+    return !network.answers(self, peer) && hasEnded(peer, false, atNanos);
   }
 
-  private boolean hasEnded(NodeId peer, boolean answered) {
+  private boolean hasEnded(NodeId peer, boolean answered, long atNanos) {
     Long since = probed.get(peer);
-    return since != null && time.nowNanos() - since >= (answered ? ROUND_TRIP_NANOS : TIMEOUT.toNanos());
+    return since != null && atNanos - since >= (answered ? ROUND_TRIP_NANOS : TIMEOUT.toNanos());
   }
 
   @Override

@@ -19,7 +19,7 @@ class FalseAlarmsTest {
   @ParameterizedTest
   @ValueSource(strings = {
       "write-in-flight", "lock-refused-by-closing-member", "start-after-kill", "epoch-ends-behind-overdue-start",
-      "lease-returns-during-close"})
+      "lease-returns-during-close", "probe-fails-during-commit"})
   void the_checks_accept_correct_members(String name) throws IOException {
     assertThat(run(name, MemberActions.STANDARD).violations()).isEmpty();
   }
