@@ -5,14 +5,15 @@ import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.Backoff;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks one task's series of failed reads, for its backoff and its health issue.
  *
  * <p>A failed read counts as an outage, which the next heartbeat ends. If only the task's keys are unreadable, as when
- * their storage server is down, the task would then fail again at once, and cause another heartbeat. So each outage
- * that a task finds lasts longer for that task than the previous one. An outage of the whole store is found only once,
- * and the first delay is a few milliseconds. Not thread-safe.
+ * their storage server is down, the task would then fail again at once, and cause another heartbeat. So the task backs
+ * off if nothing else has failed during its outage. If the heartbeat has failed too, the whole store was unavailable,
+ * and the task resumes without delay. Not thread-safe.
  */
 final class ReadFailures {
   /** A run may succeed merely by having nothing to do, so a series ends only after this many polls without failure. */
@@ -25,6 +26,10 @@ final class ReadFailures {
   private boolean isFailing;
   private long firstNanos;
   private long latestNanos;
+  /** The outage that the task has found, until the store is reachable again; otherwise null. */
+  private @Nullable Outage outage;
+
+  private record Outage(long runBeganNanos, long foundNanos, long failuresInOutages) {}
 
   /** @param subject what the task reads, as worded in the health issue */
   ReadFailures(MemberContext member, String subject) {
@@ -34,21 +39,31 @@ final class ReadFailures {
     this.retry = member.clock.deadline();
   }
 
-  /** Records a failure in a run that began at the given time. */
-  void failed(long beganNanos) {
+  void foundOutage(long runBeganNanos) {
+    outage = new Outage(runBeganNanos, member.clock.now(), member.steps.failuresInOutages());
+  }
+
+  /** Begins a backoff if an outage has ended in which only this task has failed. */
+  void storeIsReachable() {
+    Outage ended = outage;
+    outage = null;
+    if (ended != null && ended.failuresInOutages == member.steps.failuresInOutages()) {
+      failed(ended.runBeganNanos, ended.foundNanos);
+      retry.at(ended.foundNanos, pauses.next());
+    }
+  }
+
+  /** Adds a failure to the series, without a backoff. */
+  void failed(long runBeganNanos, long failedNanos) {
     if (!isFailing) {
       isFailing = true;
-      firstNanos = beganNanos;
+      firstNanos = runBeganNanos;
     }
-    latestNanos = member.clock.now();
+    latestNanos = failedNanos;
   }
 
-  void backOff() {
-    retry.in(pauses.next());
-  }
-
-  /** Records a run that found no outage. */
-  void ran() {
+  /** Records a run that has used a reachable store, or had nothing to do. */
+  void succeeded() {
     if (isFailing
         && member.clock.since(latestNanos).compareTo(member.settings.pollInterval().multipliedBy(QUIET_POLLS)) > 0) {
       isFailing = false;

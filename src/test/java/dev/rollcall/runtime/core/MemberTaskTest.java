@@ -132,7 +132,7 @@ class MemberTaskTest {
 
   @Test
   void a_task_whose_reads_keep_failing_backs_off_although_the_store_answers_in_between() {
-    assertThat(readFails()).as("after an ordinary outage").isLessThan(SHORT);
+    assertThat(readFails()).isLessThan(SHORT);
     assertThat(Stream.generate(this::readFails).limit(20).max(Duration::compareTo).orElseThrow())
         .isBetween(POLL.dividedBy(2), POLL);
 
@@ -142,6 +142,18 @@ class MemberTaskTest {
     n1.pauseFor(POLL.multipliedBy(4));
     succeeds();
     assertThat(readFails()).isLessThan(SHORT);
+  }
+
+  @Test
+  void a_task_resumes_at_once_after_each_outage_in_which_the_heartbeat_has_failed_too() {
+    StoreUnavailableException outage = StoreUnavailableException.withoutStackTrace("injected failure");
+    failure = outage;
+    for (int expected = 1; expected <= 20; expected++) {
+      task.runGuarded();
+      assertThat(tries).isEqualTo(expected);
+      context.steps.storeFailed(outage);
+      context.steps.storeAnswered();
+    }
   }
 
   @Test
@@ -168,14 +180,19 @@ class MemberTaskTest {
     MemberTask joining = new MemberTask(n2) {
       @Override
       protected long run() {
-        member.take(NodeJoin.class, outcome -> {});
+        if (member.steps.isSettled()) {
+          member.take(NodeJoin.class, outcome -> {});
+        }
         return Deadline.NEVER;
       }
     };
     link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
 
+    joining.runGuarded();
+    assertThat(n2.steps.isStoreReachable()).isFalse();
+    n2.steps.storeAnswered();
+
     assertThat(joining.runGuarded()).isEqualTo(Deadline.NEVER);
-    assertThat(n2.steps.isSettled()).isFalse();
   }
 
   @Test

@@ -120,7 +120,8 @@ class UnreadableKeysTest {
     startThree();
     makeUnreadable(kinds, false);
 
-    assertThat(heartbeatRate()).isBetween(1.5, 5.0);
+    // Retries come at twice the normal rate, a shared poll may fail after each, and the first nine come sooner.
+    assertThat(heartbeatRate()).isBetween(1.5, 6.0);
   }
 
   /** Here a step fails, which throws nothing. The task keeps running during an outage. */
