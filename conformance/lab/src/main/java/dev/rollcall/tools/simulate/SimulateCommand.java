@@ -116,7 +116,8 @@ public final class SimulateCommand implements Callable<Integer> {
   private String scenario;
 
   @Option(names = "--minutes", paramLabel = "N",
-      description = "Run a coverage-guided search for N minutes: it mutates the schedules that reached new states.")
+      description = "Search for N minutes. Without --scenario or --uniform, the search is coverage-guided: it mutates "
+          + "the schedules that reached new states.")
   @Range("0.01..100000")
   private Double minutes;
 
@@ -361,7 +362,7 @@ public final class SimulateCommand implements Callable<Integer> {
       System.out.println("FAIL seed " + failure.schedule().seed() + ": " + String.join(", ", failure.broken()));
       // The guided search mutates schedules, so a seed alone does not repeat them.
       if (minutes == null || uniform) {
-        System.out.println("     run it again with: " + commandFor(failure.schedule().seed()));
+        System.out.println("     run the whole schedule with: " + commandFor(failure.schedule().seed()));
       }
       if (explained++ < MAX_EXPLAINED) {
         failed.explain(failure, smaller -> !Collections.disjoint(smaller.broken(), failure.broken()));

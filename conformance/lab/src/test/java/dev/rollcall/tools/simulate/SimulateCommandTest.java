@@ -73,8 +73,9 @@ class SimulateCommandTest {
     String options = " --faults FailReads=1,CallApi=0 --nodes 3 --lasts 3m --without SendHeartbeat.alive";
     CommandRun run = simulate("--first-seed 500 --seeds 4" + options);
 
-    String again = run.out().lines().filter(line -> line.contains("run it again with: ")).findFirst().orElseThrow()
-        .replaceFirst(".*scripts/rollcall simulate ", "");
+    String again =
+        run.out().lines().filter(line -> line.contains("run the whole schedule with: ")).findFirst().orElseThrow()
+            .replaceFirst(".*scripts/rollcall simulate ", "");
     assertThat(again).matches("--seed 50[0-3]" + options);
     assertThat(simulate(again).exit()).isEqualTo(Rollcall.VIOLATION);
   }

@@ -50,7 +50,7 @@ final class OptionGroups {
           new Group("Failure detection", "--lease --failure-timeout --max-drift --votes --successors"),
           new Group("Probes", "--probe-port --probe-secret-file --join-awaits-probes")),
       "simulate", List.of(
-          new Group("What to run", "--seeds --full --seed --schedule --scenario --minutes --uniform"),
+          new Group("What to run", "--seeds --first-seed --full --seed --schedule --scenario --minutes --uniform"),
           new Group("Cluster and faults", "--nodes --faults --lasts --without"),
           LATENCY,
           new Group("Output", "--save --journal --out")),

@@ -41,8 +41,8 @@ public interface StoreDiagnosis extends AutoCloseable {
   private static String remedy(String refusal) {
     if (refusal.contains("(1038)")) {
       return "The store answers, but is locked. If a restore is running, stop every node and observer, and follow "
-          + "\"Replacing or restoring the store\" in docs/recovery.md. Nodes that only wait reuse terms and epochs. "
-          + "A standby is locked on purpose, and so is the former source after an fdbdr switch: "
+          + "\"Replacing or restoring the store\" in docs/recovery.md. If you leave them running, they reuse terms "
+          + "and epochs. A standby is locked on purpose, and so is the former source after an fdbdr switch: "
           + "use the active database.";
     }
     return "The store answers, and this error is the cause. Remove that cause, or use another database.";

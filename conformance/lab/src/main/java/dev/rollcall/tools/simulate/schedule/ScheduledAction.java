@@ -192,7 +192,7 @@ public enum ScheduledAction {
     TIME("a duration from PT0.001S to PT1H", false, json -> duration(json, Duration.ofMillis(1), Duration.ofHours(1))),
     /** The fraction of commits, watches, callbacks or workers that the fault affects. */
     RATE("a number from 0 to 1", false, json -> number(json, 0, 1)),
-    /** The kind of key that cannot be read. */
+    /** The kind of key that cannot be read, as named in docs/formats.md: "arrivals" or "elections/waiters". */
     KEYS("one of " + String.join(", ", UnreadableKeys.KINDS.keySet()), false,
         json -> text(checked(json, UnreadableKeys.KINDS.containsKey(text(json))))),
     /** The nodes on the other side of a partition; by default all other nodes. */
