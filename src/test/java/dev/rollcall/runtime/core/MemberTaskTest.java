@@ -157,6 +157,19 @@ class MemberTaskTest {
   }
 
   @Test
+  void a_task_backs_off_although_another_task_finds_the_next_outage_before_it_runs_again() {
+    StoreUnavailableException outage = StoreUnavailableException.withoutStackTrace("injected failure");
+    failure = outage;
+    task.runGuarded();
+    context.steps.storeAnswered();
+    context.steps.storeFailed(outage);
+    context.steps.storeAnswered();
+
+    assertThat(task.runGuarded()).isPositive();
+    assertThat(tries).isOne();
+  }
+
+  @Test
   void a_task_that_does_not_wait_for_a_heartbeat_keeps_running_during_its_backoff_and_is_woken_at_its_end() {
     waitsForHeartbeat = false;
     failure = StoreUnavailableException.withoutStackTrace("injected failure");
