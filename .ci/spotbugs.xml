@@ -31,7 +31,7 @@
   <!-- A member's components run only on its thread. Fields that other threads read are volatile or atomic. -->
   <Match>
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
-    <Class name="~dev\.rollcall\.runtime\.\w+\.(MemberContext|LeaveTask\$Drain|ViewSync|ReliableExecutor|ActivationTask|AvailabilityTask|BalanceTask|ElectionTask|FailureDetection|MigrationTask|PrimaryElection|Request|SelfCheck|WaitingActors|WatchSignal)"/>
+    <Class name="~dev\.rollcall\.runtime\.\w+\.(MemberContext|LeaveTask\$Drain|ViewSync|ReliableExecutor|ActivationTask|AvailabilityTask|BalanceTask|ElectionTask|FailureDetection|MigrationTask|PrimaryElection|Request|SelfCheck|StepRunner|WaitingActors|WatchSignal)"/>
   </Match>
   <!-- The builder and the driver are used by one thread at a time. The owner's lock guards the table and the candidacies. -->
   <Match>
