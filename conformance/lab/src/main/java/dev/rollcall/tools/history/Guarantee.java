@@ -206,6 +206,8 @@ public enum Guarantee {
   ONLY_ACTIONS_WRITE(Kind.CHECK),
   /** A transaction that writes has a read conflict on each key that it has read. */
   READS_HAVE_CONFLICTS(Kind.CHECK),
+  /** An action reads no key that only decides when a step is tried. */
+  ACTIONS_READ_NO_ADVICE(Kind.CHECK),
   /** A member's lease begins no later than the one that its commits have earned. */
   LEASE_IS_EARNED(Kind.CHECK),
 

@@ -26,7 +26,7 @@ enum KeyUse {
   /** No specification describes the key, but a step can be wrong if it relies on an outdated value. */
   BOOKKEEPING(Kinds.FORMAT, Kinds.HOST, Kinds.JOURNAL),
 
-  /** The key decides only when a member tries a step, and with which target. The step's guards do not rely on it. */
+  /** The key decides only when a member tries a step, and with which target. An action must not read it. */
   ADVICE(Kinds.FAILURES, Kinds.EVICTION, Kinds.AVAILABILITY, Kinds.REQUIRED, Kinds.ARRIVED, Kinds.VACATED,
       Kinds.VACANCIES, Kinds.GROUP_VACANCIES, Kinds.WOKEN);
 

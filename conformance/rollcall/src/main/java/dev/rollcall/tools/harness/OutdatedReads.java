@@ -4,17 +4,13 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
-import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.Transaction;
-import dev.rollcall.store.memory.MemorySnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -36,41 +32,44 @@ public final class OutdatedReads {
 
   /** Tracks a new transaction that reads the current contents of the store. */
   Transaction trackFresh(Transaction transaction) {
-    return unrepeated.isEmpty() ? transaction : new Reads(transaction, read -> List.of());
+    return unrepeated.isEmpty() ? transaction : new Reads(transaction, List.of());
   }
 
-  /** Tracks a new transaction that reads {@code stale}, while the store holds {@code current}. */
-  Transaction trackStale(Transaction transaction, MemorySnapshot stale, MemorySnapshot current) {
-    return new Reads(transaction, read -> Stream.concat(stale.getRange(read).stream(), current.getRange(read).stream())
-        .map(KeyValue::key).filter(key -> !Objects.equals(stale.get(key), current.get(key))).toList());
+  /** Tracks a new transaction whose snapshot lacks the latest write to these keys. */
+  Transaction trackStale(Transaction transaction, List<Bytes> changed) {
+    return new Reads(transaction, changed);
   }
 
   private final class Reads extends TrackedTransaction {
-    private final Function<KeyRange, List<Bytes>> outdatedIn;
+    private final List<Bytes> changed;
     private final List<Bytes> own = new ArrayList<>();
 
-    Reads(Transaction transaction, Function<KeyRange, List<Bytes>> outdatedIn) {
+    Reads(Transaction transaction, List<Bytes> changed) {
       super(transaction);
-      this.outdatedIn = outdatedIn;
+      this.changed = changed;
     }
 
     @Override
     protected void onKey(Access access, Bytes key) {
-      onRange(access, KeyRange.single(key));
+      if (access != Access.WRITE) {
+        onRead(KeyRange.single(key), changed.contains(key) ? List.of(key) : List.of());
+      }
     }
 
     @Override
     protected void onRange(Access access, KeyRange range) {
-      if (access == Access.WRITE) {
-        return;
+      if (access != Access.WRITE) {
+        onRead(range, changed.stream().filter(range::contains).toList());
       }
-      List<Bytes> outdated = outdatedIn.apply(range);
-      if (outdated.isEmpty()) {
-        unrepeated.remove(range);
-      } else {
+    }
+
+    private void onRead(KeyRange range, List<Bytes> outdated) {
+      if (!outdated.isEmpty()) {
         unrepeated.put(range, outdated);
         own.addAll(outdated);
         hasOccurred = true;
+      } else if (!unrepeated.isEmpty()) {
+        unrepeated.remove(range);
       }
     }
 
@@ -82,6 +81,11 @@ public final class OutdatedReads {
       }
       return outcome;
     }
+  }
+
+  /** Returns whether a transaction of the step has committed after it read an outdated value. */
+  public boolean isAnyCommitted() {
+    return !committed.isEmpty();
   }
 
   public List<String> keys() {

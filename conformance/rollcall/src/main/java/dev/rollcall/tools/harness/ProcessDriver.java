@@ -5,6 +5,7 @@ import dev.rollcall.Refusal;
 import dev.rollcall.Tags;
 import dev.rollcall.conformance.explore.ExplorableSystem.FaultedStep;
 import dev.rollcall.conformance.explore.StoreFault;
+import dev.rollcall.conformance.replay.RuleViolation;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.protocol.Attempt;
@@ -27,6 +28,7 @@ import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.tools.conflicts.AdviceRule;
 import dev.rollcall.tools.conflicts.ConflictRule;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +87,11 @@ public final class ProcessDriver {
   private final Journal journal;
   private final LayerRule layerRule;
   private final ConflictRule conflictRule = new ConflictRule();
+  private final AdviceRule adviceRule;
   private final List<NodeContext> contexts;
+
+  /** The violation of {@link #adviceRule} in the current step, or null. It is thrown when the step cannot catch it. */
+  private RuleViolation adviceRead;
 
   /** Wraps the shared store to inject {@link #fault} into the next transaction. */
   private final ScriptedStore failing;
@@ -117,6 +123,7 @@ public final class ProcessDriver {
     this.currentStore = cluster.shared().store();
     this.failing = new ScriptedStore(currentStore, transaction -> takeFault());
     this.layerRule = new LayerRule(cluster.keys());
+    this.adviceRule = new AdviceRule(cluster.keys(), why -> adviceRead = new RuleViolation(AdviceRule.NAME, why));
     this.contexts = IntStream.range(0, cluster.processNames().size()).mapToObj(this::context).toList();
   }
 
@@ -134,8 +141,13 @@ public final class ProcessDriver {
     forgetLastStep();
     cluster.accesses().beginStep();
     try {
-      return layerRule.during(action, layer, body);
+      StepResult result = layerRule.during(action, layer, body);
+      if (adviceRead != null) {
+        throw adviceRead;
+      }
+      return result;
     } finally {
+      adviceRead = null;
       cluster.accesses().endStep();
     }
   }
@@ -162,8 +174,8 @@ public final class ProcessDriver {
     Tags tags =
         isEarlier(process) ? Tags.NONE.with("rollcall", cluster.config().votes() + " " + cluster.config().maxDrift())
             : Tags.NONE;
-    Store connection =
-        new InterceptedStore(new ProcessConnection(process), begun -> cluster.accesses().recorded(begun));
+    Store connection = new InterceptedStore(
+        new ProcessConnection(process), begun -> adviceRule.checked(cluster.accesses().recorded(begun)));
     return new NodeContext(node, cluster.address(process), tags, cluster.keys(),
         cluster.shared().wrapped(conflictRule.checked(layerRule.checked(connection))), () -> actingNanos, wallClock,
         peer -> cluster.reaches(node, peer),
@@ -209,7 +221,7 @@ public final class ProcessDriver {
       if (isUnderFault() && wrapper != failing) {
         return reached().beginSpeculative(timeout);
       }
-      return fault == Fault.NONE && !cluster.cut().contains(process) && cluster.speculates(process)
+      return fault == Fault.NONE && !cluster.cut().contains(process)
           ? cluster.shared().beginSpeculative(timeout) : Optional.empty();
     }
 

@@ -281,20 +281,6 @@ public final class SimulatedCluster {
     snapshot = earlier;
   }
 
-  /**
-   * Returns whether the process should first try its step on a stale snapshot. The extra attempt doubles the cost, so
-   * larger models make it in only 1 of 64 states. The state that this method reads is not recorded as an input of the
-   * step, because the extra attempt must not change the outcome.
-   */
-  boolean speculates(int process) {
-    long hash = 31L * shared.stale().size() + process;
-    for (int i = 0; i < processes.size(); i++) {
-      hash = 31 * (31 * hash + processes.get(i).heartbeat()) + clocks.get(i) + processes.get(i).view().number();
-    }
-    return !shared.isEmbedded() || names.size() == 1 || constants.clones()
-        || (hash * 0x9E3779B97F4A7C15L) >>> 58 == 0;
-  }
-
   public void reportAccessesTo(AccessListener listener) {
     accesses = listener;
   }

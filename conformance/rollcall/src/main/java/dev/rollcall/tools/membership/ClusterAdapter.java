@@ -19,6 +19,7 @@ import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.effects.ClusterEffects;
 import dev.rollcall.tools.effects.StepWrites;
 import dev.rollcall.tools.effects.UnmodelledData;
+import dev.rollcall.tools.faults.SnapshotCheck;
 import dev.rollcall.tools.faults.StepPaths;
 import dev.rollcall.tools.footprints.ClusterFootprints;
 import dev.rollcall.tools.harness.ProcessDriver;
@@ -42,6 +43,7 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
   private final Protocol protocol;
   private final StepWrites writes;
   private final Footprints footprints;
+  private final SnapshotCheck snapshotCheck;
   private final HiddenState.Reader hidden;
   private final Set<Bytes> otherKeys = new HashSet<>();
   private final Map<String, BooleanSupplier> constraints = new TreeMap<>();
@@ -56,6 +58,7 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
     this.protocol = protocol;
     this.writes = new StepWrites(cluster);
     this.footprints = new ClusterFootprints(this, driver, this::localState);
+    this.snapshotCheck = new SnapshotCheck(this, driver);
     this.hidden = new HiddenState.Reader(cluster, key -> otherKeys.contains(key) || isProjected(key));
   }
 
@@ -84,6 +87,10 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
 
   final StepWrites writes() {
     return writes;
+  }
+
+  final SnapshotCheck snapshotCheck() {
+    return snapshotCheck;
   }
 
   @Override

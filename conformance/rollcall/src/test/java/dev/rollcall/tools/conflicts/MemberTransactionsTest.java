@@ -24,6 +24,7 @@ import dev.rollcall.protocol.schema.Layer;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
@@ -46,8 +47,8 @@ class MemberTransactionsTest {
   /** Runs code of a process on a copy of the store, and returns the violations. */
   private List<String> violationsOf(TestProcess process, Consumer<Store> code) {
     List<String> found = new ArrayList<>();
-    code.accept(new MemberTransactions(keys, why -> found.add("write: " + why), why -> found.add("read: " + why))
-        .checked(new MemoryStore(cluster.contents(), () -> 0), process.id));
+    code.accept(new MemberTransactions(keys, why -> found.add("write: " + why), why -> found.add("read: " + why),
+        why -> found.add("advice: " + why)).checked(new MemoryStore(cluster.contents(), () -> 0), process.id));
     return found;
   }
 
@@ -101,6 +102,32 @@ class MemberTransactionsTest {
     assertThat(
         violationsWithGuard(attempt -> attempt.context().store().call(other -> other.get(keys.primary())) != null))
         .singleElement().asString().startsWith("read: an action of n1 begins a second transaction");
+  }
+
+  @Test
+  void an_action_may_not_read_advice_even_if_it_is_refused() {
+    for (Layer layer : Layer.values()) {
+      assertThat(Kinds.all()).filteredOn(kind -> kind.isIn(layer)).allSatisfy(kind -> {
+        KeyRange range = keys.range(kind, layer);
+        List<Consumer<ReadView>> reads = List.of(any -> any.get(range.begin()),
+            any -> any.getAll(List.of(range.begin())), any -> any.getRange(range));
+        boolean isAdvice = KeyUse.ADVICE.includes(kind) || KeyUse.QUEUE.includes(kind);
+        assertThat(reads).allSatisfy(read -> assertThat(violationsOfRefusalAfter(read)).hasSize(isAdvice ? 1 : 0));
+        assertThat(violationsOf(reads.get(0)::accept)).as("outside an action").isEmpty();
+      });
+    }
+    assertThat(violationsOfRefusalAfter(any -> any.getRange(keys.all()))).hasSize(1);
+    assertThat(violationsWithGuard(attempt -> attempt.registry().evicted(n2.id) == 0)).singleElement().asString()
+        .startsWith("advice: an action reads cluster/test/evictions/n2.").contains("evicted (Registry.java:");
+  }
+
+  /** Returns the violations of an action whose only guard makes these reads, and then refuses the step. */
+  private List<String> violationsOfRefusalAfter(Consumer<ReadView> reads) {
+    return violationsOf(transaction -> GuardedAction
+        .withGuards(new PrimaryResign(), List.of(new Guard<Attempt>("test", Refusal.NOT_PRIMARY, attempt -> {
+          reads.accept(transaction.snapshot());
+          return false;
+        }))).apply(null, transaction));
   }
 
   @Test

@@ -288,7 +288,13 @@ public final class Fleet {
   /** Checks each transaction of the processes started from now on; see {@link MemberTransactions}. */
   public void checkTransactions() {
     transactionRules = Optional.of(new MemberTransactions(keys, why -> violated(Guarantee.ONLY_ACTIONS_WRITE, why),
-        why -> violated(Guarantee.READS_HAVE_CONFLICTS, why)));
+        why -> violated(Guarantee.READS_HAVE_CONFLICTS, why),
+        why -> violated(Guarantee.ACTIONS_READ_NO_ADVICE, why)));
+  }
+
+  /** Returns the store for an operator's command on this node. It has no faults and no latency. */
+  public Store storeOfOperator(NodeId node) {
+    return build(node).connect(transactionRules.map(rules -> rules.checked(store, node)).orElse(store));
   }
 
   Optional<MemberTransactions> transactionRules() {

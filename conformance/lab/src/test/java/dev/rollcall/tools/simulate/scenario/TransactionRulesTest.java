@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
@@ -69,6 +70,24 @@ class TransactionRulesTest {
         withoutConflicts("FailureDetection.poll", KEYS.heartbeats()));
 
     assertThat(failure.details()).startsWith("ReadsHaveConflicts: ").contains("reads cluster/fleet/heartbeats/");
+  }
+
+  @Test
+  void an_action_of_a_whole_member_may_not_read_advice() {
+    class ReadsEviction extends ForwardingTransaction {
+      ReadsEviction(Transaction transaction) {
+        super(transaction);
+      }
+
+      @Override
+      public void addReadConflict(Bytes key) {
+        super.addReadConflict(key);
+        get(KEYS.eviction(NodeId.of("n1")));
+      }
+    }
+
+    assertThat(failureOf("missed_heartbeats_are_detected_as_a_failure", Builds.withTransactions(ReadsEviction::new))
+        .violated()).contains(Guarantee.ACTIONS_READ_NO_ADVICE);
   }
 
   @Test

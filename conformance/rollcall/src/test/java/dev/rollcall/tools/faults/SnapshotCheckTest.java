@@ -1,0 +1,89 @@
+package dev.rollcall.tools.faults;
+
+import static dev.rollcall.tools.mutants.MutantFactory.withStoreWrapper;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.NodeId;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.replay.RuleViolation;
+import dev.rollcall.conformance.replay.StepCheck.Transactional;
+import dev.rollcall.conformance.replay.StepResult;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.PrimaryRecord;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.ReadView;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
+import dev.rollcall.tools.harness.InterceptedStore;
+import dev.rollcall.tools.membership.MembershipFactory;
+import dev.rollcall.tools.membership.TwoNodes;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests a heartbeat of n2 just after n1 has given up the primary role. It reads that record without a conflict. */
+class SnapshotCheckTest {
+  private static final Map<String, Value> N1 = Map.of("p", Value.of("n1"));
+  private static final Map<String, Value> N2 = Map.of("p", Value.of("n2"));
+  private static final Keys KEYS = new Keys("replay");
+
+  private static ExplorableSystem afterResignation(ExplorableSystem.Factory factory) {
+    Trace trace = TwoNodes.join();
+    ExplorableSystem system = factory.start(trace.header(), trace.states().get(0));
+    system.perform("NodeJoin", N1);
+    system.perform("NodeJoin", N2);
+    system.perform("NodeLeave", N1);
+    return system;
+  }
+
+  @Test
+  void a_step_reads_the_outdated_snapshot_in_every_state() {
+    try (ExplorableSystem system = afterResignation(new MembershipFactory())) {
+      for (int round = 0; round < 3; round++) {
+        assertThat(system.perform("SendHeartbeat", N2)).isEqualTo(StepResult.performed());
+        assertThat(((Transactional) system).outdatedReads()).containsExactly("cluster/replay/primary");
+
+        system.perform("NodeJoinComplete", N2);
+        system.perform("NodeLeaveComplete", N1);
+        system.perform("NodeJoin", N1);
+        system.perform("NodeJoinComplete", N1);
+        system.perform("ElectPrimary", N1);
+        assertThat(system.perform("NodeLeave", N1)).isEqualTo(StepResult.performed());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_step_must_be_right_on_the_outdated_snapshot_and_on_current_data(boolean isWrongIfVacant) {
+    AtomicBoolean isFlawed = new AtomicBoolean();
+    class RemovesNode extends ForwardingTransaction {
+      RemovesNode(Transaction transaction) {
+        super(transaction);
+      }
+
+      @Override
+      protected Bytes get(ReadView view, Bytes key) {
+        Bytes value = super.get(view, key);
+        if (isFlawed.get() && key.equals(KEYS.primary())
+            && PrimaryRecord.decode(key, value).holder().isEmpty() == isWrongIfVacant) {
+          clear(KEYS.node(NodeId.of("n1")));
+        }
+        return value;
+      }
+    }
+
+    try (ExplorableSystem system = afterResignation(
+        withStoreWrapper(new MembershipFactory(), store -> new InterceptedStore(store, RemovesNode::new)))) {
+      isFlawed.set(true);
+      assertThatThrownBy(() -> system.perform("SendHeartbeat", N2)).isInstanceOf(RuleViolation.class)
+          .hasMessageStartingWith(SnapshotCheck.NAME + ": the step ends differently on an outdated snapshot")
+          .hasMessageContaining(isWrongIfVacant ? "Left -> Leaving" : "Leaving -> Left");
+    }
+  }
+}
