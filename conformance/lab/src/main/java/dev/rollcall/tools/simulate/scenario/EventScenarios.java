@@ -61,8 +61,14 @@ final class EventScenarios extends Script {
     n2.cut();
     await(n3.leave().succeeds());
     await(n3.join().succeeds());
-    member();
-    dropChangeLog();
+    either(() -> {
+      member();
+      dropChangeLog();
+    }, () -> {
+      // The log goes on after its gap, as it does after a change by a member of an earlier release.
+      dropChangeLog();
+      member();
+    });
     n2.heal();
     await(n2.saw("left n3", "joined n3").and(n2.saw(1, "joined n4")), FAILOVER);
     await(n2.saw("observer: left n3", "observer: joined n3").and(n2.saw(1, "observer: joined n4")), FAILOVER);

@@ -16,7 +16,7 @@ public final class GuaranteeScenario {
   private static final List<Supplier<Script>> OF_MEMBERSHIP = List.of(
       MembershipScenarios::new, ProbeScenarios::new, SettingScenarios::new, SizeScenarios::new, EventScenarios::new,
       RollingRestartScenarios::new, ThrowingStoreScenarios.OfMembership::new, CommitOutcomeScenarios::new,
-      HookScenarios::new, SlowStepScenarios::new, CleanupScenarios.OfMembership::new);
+      HookScenarios::new, SlowStepScenarios::new, CleanupScenarios.OfMembership::new, RemovalScenarios::new);
   private static final List<Supplier<Script>> OF_UPPER_LAYERS = List.of(PlacementScenarios::new,
       HandoverScenarios::new, CallbackScenarios::new, LeaseScenarios::new, RequestScenarios::new, LockScenarios::new,
       LifecycleScenarios::new, InterferenceScenarios::new, DispatchScenarios::new,

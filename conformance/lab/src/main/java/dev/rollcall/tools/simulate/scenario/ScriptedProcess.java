@@ -201,7 +201,8 @@ abstract class ScriptedProcess {
 
   void evict() {
     run.log("* an operator evicts " + this);
-    Eviction.ask(run.fleet().store(), Fleet.CLUSTER, node(), run.registry().existingRecord(node()).incarnation());
+    long incarnation = run.registry().existingRecord(node()).incarnation();
+    Eviction.ask(run.fleet().storeOfOperator(node()), Fleet.CLUSTER, node(), incarnation);
   }
 
   /** Ends the faults of the link, a pause and a suspension. */

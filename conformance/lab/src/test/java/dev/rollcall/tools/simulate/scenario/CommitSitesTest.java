@@ -29,10 +29,11 @@ class CommitSitesTest {
       "a_member_leaves_many_required_actors_to_the_one_that_has_claimed_them_until_that_stalls",
       "many_inactive_actors_are_forgotten_after_their_retention", "work_that_hangs_after_an_expiry_is_given_up",
       "a_campaign_waits_for_the_leader_and_then_completes",
+      "an_operator_removes_a_silent_primary_only_after_its_own_lease",
       "a_store_that_stalls_delays_neither_the_first_expiry_nor_a_later_one");
 
-  /** Only an operator's command runs these, and the specifications leave repairs out. */
-  private static final Set<String> OF_OPERATORS = Set.of("DeadNode", "DeadNodeRemoval", "Doctor", "Eviction");
+  /** These take no action: one only reads the settings, and the specifications leave the other's repairs out. */
+  private static final Set<String> OF_OPERATORS = Set.of("DeadNode", "Doctor");
   /** These commit only to start a watch. */
   private static final Set<String> WATCHERS =
       Set.of("ActorLocations", "Arrivals", "ChangeWatch", "ElectionTask", "ObserverDriver");
