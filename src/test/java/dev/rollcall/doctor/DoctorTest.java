@@ -78,7 +78,7 @@ class DoctorTest {
     StoreFixture.commit(store, DoctorTest::write);
   }
 
-  private static void write(Transaction transaction) {
+  static void write(Transaction transaction) {
     WritableRegistry registry = Registry.writable(transaction, KEYS);
     registry.requireFormat();
     joins(registry, A, 1, NodeState.ACTIVE);

@@ -150,6 +150,20 @@ class ViewSyncTest {
   }
 
   @Test
+  void a_leaving_member_does_not_report_the_vacancy_that_it_cannot_fill() {
+    ManualMember last = new ManualMember("n4", store, ManualMember.SETTINGS, new SwitchedProbes(),
+        CompletableFuture::new);
+    ManualMember.join(last);
+
+    last.driver().leave();
+    last.advance(POLL.multipliedBy(3));
+
+    assertThat(last.driver().state()).isEqualTo(NodeState.LEAVING);
+    assertThat(last.driver().primary()).isEmpty();
+    assertThat(last.complainsOf(Code.NO_PRIMARY)).isFalse();
+  }
+
+  @Test
   void a_member_keeps_the_last_known_primary_while_the_primary_record_is_damaged() {
     ManualMember.join(n1, n2);
     Bytes key = new Keys("test").primary();
