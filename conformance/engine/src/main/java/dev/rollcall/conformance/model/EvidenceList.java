@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Maintains {@code evidence.txt}, which names the accepted properties and manifest entries, so that a run notices when
- * one is lost. A spec without that file has no such check. Stateless.
+ * one is lost. A spec without that list has no such check. Stateless.
  *
  * <p>{@link Claims} cannot do this after a merge: a resolution that drops one side's property may also drop its claim.
  * This file has one name per line, in any order and with repetitions, so Git's {@code union} merge can always keep the
@@ -62,8 +62,23 @@ public final class EvidenceList {
     }
   }
 
+  /**
+   * Returns whether the spec has a list, which may be damaged. Under {@link RequiredFiles}, any file of that name is
+   * the list. Otherwise the project may own the file, so it must be empty, have the header, or consist mostly of items.
+   */
   public static boolean existsIn(Path specDir) {
-    return Files.exists(specDir.resolve(FILE));
+    Path file = specDir.resolve(FILE);
+    if (RequiredFiles.applyTo(specDir)) {
+      return Files.exists(file);
+    }
+    try {
+      List<String> lines =
+          TextFile.readLeniently(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+      long items = lines.stream().filter(line -> LINE.matcher(line).matches() && line.split(" ").length == 2).count();
+      return lines.isEmpty() || lines.contains(HEADER.strip()) || 2 * items > lines.size();
+    } catch (IOException e) {
+      return Files.isRegularFile(file); // Reading the list reports the error.
+    }
   }
 
   /** Returns the manifest's entries, and the properties that its models, walks and proofs check. */
@@ -78,7 +93,7 @@ public final class EvidenceList {
   }
 
   /**
-   * Returns the accepted items; empty if the file does not exist.
+   * Returns the accepted items; empty if the spec has no list.
    *
    * @throws BadManifestException if the file is damaged
    */

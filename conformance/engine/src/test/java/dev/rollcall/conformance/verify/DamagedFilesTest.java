@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.conformance.model.BadManifestException;
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.EvidenceList;
+import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -14,6 +15,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,12 +94,32 @@ class DamagedFilesTest extends DoorVerification {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"pins.json", "claims.json", "definitions.json", "mutants/counterexamples.json",
-      EvidenceList.FILE})
+  @ValueSource(strings = {"pins.json", "claims.json", "definitions.json", "mutants/counterexamples.json"})
   void a_damaged_generated_file_is_to_be_restored_and_never_deleted(String file) throws IOException {
     keepOneSpecMutant();
     Files.writeString(door.file(file), "damaged", StandardCharsets.UTF_8);
     assertThatThrownBy(() -> verify(CORRECT)).hasMessageContainingAll(file + ": line 1", "restore it")
         .hasMessageNotContaining("delete");
+  }
+
+  @Test
+  void a_damaged_list_of_evidence_is_to_be_restored_if_the_project_has_opted_in() throws IOException {
+    keepOneSpecMutant();
+    Stream.of("pins.json", "claims.json", "definitions.json", "mutants/counterexamples.json")
+        .forEach(file -> door.with(file, "{}"));
+    door.replacing("models.json", "\"models\": [", "\"filesMustBeIntact\": true, \"models\": [")
+        .with(EvidenceList.FILE, "damaged");
+    assertThatThrownBy(() -> verify(CORRECT)).hasMessageContainingAll(EvidenceList.FILE + ": line 1", "restore it")
+        .hasMessageNotContaining("delete");
+  }
+
+  @Test
+  void accepting_leaves_a_file_of_the_project_that_has_the_name_of_the_list() throws Exception {
+    keepOneSpecMutant();
+    door.with(EvidenceList.FILE, "TLC found no violation.");
+    Verification verification = new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)),
+        (stage, jobs) -> Progress.NONE, problem -> {});
+    assertThat(verification.accept().problems()).isEmpty();
+    assertThat(door.file(EvidenceList.FILE)).hasContent("TLC found no violation.");
   }
 }

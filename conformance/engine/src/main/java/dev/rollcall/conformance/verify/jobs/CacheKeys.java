@@ -32,9 +32,6 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 public final class CacheKeys {
-  /** The files that {@code --accept} writes. They are not part of any key, because no job's result depends on them. */
-  private static final Set<String> RECORDED = Set.of(Pins.FILE, Claims.FILE, Definitions.FILE, EvidenceList.FILE);
-
   private final Path specDir;
   private final String tlc;
   private final String classPath;
@@ -108,7 +105,13 @@ public final class CacheKeys {
 
   /** Returns the cache key of a stage that runs the implementation, and may read any file of the spec. */
   public String withCodeAndSpec(Object... others) {
-    return Hash.of(tlc, Hash.of(others), Runtime.version(), classPath, ofFiles(name -> !RECORDED.contains(name)));
+    return Hash.of(tlc, Hash.of(others), Runtime.version(), classPath, ofFiles(name -> !isRecorded(name)));
+  }
+
+  /** Returns whether {@code --accept} writes a file. Such a file is part of no key, because no result depends on it. */
+  private boolean isRecorded(String name) {
+    return name.equals(EvidenceList.FILE) ? EvidenceList.existsIn(specDir)
+        : Set.of(Pins.FILE, Claims.FILE, Definitions.FILE).contains(name);
   }
 
   /** Hashes all modules. Omits subdirectories, since the run's output may be in one. */

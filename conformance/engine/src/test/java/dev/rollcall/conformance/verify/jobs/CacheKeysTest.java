@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.conformance.model.EvidenceList;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import java.io.IOException;
@@ -199,5 +200,14 @@ class CacheKeysTest {
     Files.createSymbolicLink(door.directory().resolve("cycle"), door.directory());
     Files.createSymbolicLink(door.directory().resolve(".#Door.tla"), temp.resolve("missing"));
     assertThat(keys().withCodeAndSpec()).isEqualTo(before);
+  }
+
+  @Test
+  void the_list_of_evidence_is_part_of_no_key_but_a_file_of_the_project_with_its_name_is() throws IOException {
+    String before = keys().withCodeAndSpec();
+    EvidenceList.write(door.directory(), List.of());
+    assertThat(keys().withCodeAndSpec()).isEqualTo(before);
+    door.with(EvidenceList.FILE, "An input of a simulation.");
+    assertThat(keys().withCodeAndSpec()).isNotEqualTo(before);
   }
 }
