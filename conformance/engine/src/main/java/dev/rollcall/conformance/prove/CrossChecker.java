@@ -10,6 +10,7 @@ import dev.rollcall.conformance.prove.Proof.Property;
 import dev.rollcall.conformance.prove.Proof.Status;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Expression.Spec;
+import dev.rollcall.conformance.tlc.NoStates;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.StateHandle;
@@ -101,8 +102,10 @@ public final class CrossChecker {
         : isAtBound ? Result.BOUNDED
             : found.passed() ? Result.COMPLETE
                 : found.outcome() instanceof Outcome.TimedOut ? Result.TIMED_OUT : Result.FAILED;
+    // Without a state the result has failed, and the outcome says that TLC met no error.
+    Outcome outcome = NoStates.isCauseOf(found.outcome()) ? new Outcome.Passed() : found.outcome();
     return new CrossCheck(result, states, sampler.transitions.get(), found.stats().seconds(), found.spec(),
-        isAtBound ? new Outcome.Cancelled() : found.outcome());
+        isAtBound ? new Outcome.Cancelled() : outcome);
   }
 
   private static Property withdrawn(Property property, Outcome outcome) {

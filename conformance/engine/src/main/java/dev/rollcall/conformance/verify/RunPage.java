@@ -232,12 +232,12 @@ public final class RunPage {
         new Comment(group, guards, guards.isEmpty() ? text.of(tried.replaceAll("\\(.*", "")) : definitions));
   }
 
-  /** Returns a model's state graph, reduced by its SYMMETRY if any, or an empty object if it is too large. */
+  /** Returns a model's state graph, reduced by its SYMMETRY if any, or an empty object if it is empty or too large. */
   private JsonNode graph(Manifest.Configured model) throws IOException {
     GraphRecorder found = new GraphRecorder();
     TlcRun run = model.runIn(specDir).withoutProperties().withWorkers(1);
     CheckResult result = Tlc.check(run.withTransitions(found).withCancellation(found::isLarge), ended -> ended);
-    return result.passed() && !found.isLarge()
+    return result.passed() && !found.isLarge() && !found.states.isEmpty()
         ? ReportPage.graph(run.model(), new Trace(model.header(result.spec()), found.states),
             found.before::get, found.edges)
         : JsonNodeFactory.instance.objectNode();

@@ -5,11 +5,13 @@ import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.SpecVariables;
+import dev.rollcall.conformance.tlc.NoStates;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcMessages;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.WalkOptions;
+import dev.rollcall.conformance.tlc.WalkResult;
 import dev.rollcall.conformance.verify.jobs.CacheKeys;
 import dev.rollcall.conformance.verify.jobs.ResultCache;
 import java.io.IOException;
@@ -44,7 +46,10 @@ final class SpecCheck {
   void requireReadable(Manifest.Configured entry) throws IOException {
     TlcMessages messages = new TlcMessages();
     TlcRun run = entry.runIn(options.specDir()).withMessages(messages);
-    if (Tlc.walk(run, new WalkOptions(options.seed(), 1, 1)).outcome() instanceof Outcome.SpecError error) {
+    WalkResult walk = Tlc.walk(run, new WalkOptions(options.seed(), 1, 1));
+    // A module of assumptions has no step to take. Its own check decides whether it passes.
+    boolean isConstant = NoStates.isCauseOf(walk.outcome()) && walk.spec().variables().isEmpty();
+    if (!isConstant && walk.outcome() instanceof Outcome.SpecError error) {
       requireNoOmissions();
       throw new BadSpecException(ModelCheck.describe(error)
           + messages.all().stream().map(message -> "\n" + message).collect(Collectors.joining()));

@@ -8,6 +8,7 @@ import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.GeneratedModule;
+import dev.rollcall.conformance.tlc.NoStates;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -105,7 +106,7 @@ public final class Covers {
         + "CONSTRAINT RollcallNoStates\n");
     TlcRun run = TlcRun.of(specDir, BOTH, config).withOverlay(overlay);
     Outcome outcome = Tlc.check(run).outcome();
-    if (!(outcome instanceof Outcome.Passed)) {
+    if (!(outcome instanceof Outcome.Passed) && !NoStates.isCauseOf(outcome)) {
       return Optional.of((outcome instanceof Outcome.Violated ? ""
           : "the proof's assumptions cannot be evaluated in a module that extends both modules: ")
           + ModelCheck.describe(outcome));

@@ -1,8 +1,11 @@
 package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.NoStates;
+import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
 import dev.rollcall.conformance.tlc.PlusCal;
+import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.SyntaxErrors;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Remedy;
@@ -60,8 +63,14 @@ public final class SpecErrors {
     return RunSets.explain(mayBeExpression ? withRemedy(found, NO_EXPRESSIONS) : found, run);
   }
 
+  /** Returns the outcome of a search that TLC has passed with this number of distinct states; see {@link NoStates}. */
+  public static Outcome ofSuccess(long states, TlcRun run, LoadedSpec spec, SpecInfo info, String output) {
+    return states > 0 ? new Outcome.Passed()
+        : NoStates.outcome(run, info, spec.tool().getAssumptions().length > 0, translationAdvice(output));
+  }
+
   /** Returns the advice for each parsed module that has PlusCal without a translation. */
-  private static String translationAdvice(String output) {
+  static String translationAdvice(String output) {
     return PARSING.matcher(output).results().map(file -> Path.of(file.group(1))).distinct()
         .flatMap(module -> PlusCal.adviceFor(module).stream()).map(advice -> "\n" + advice)
         .collect(Collectors.joining());

@@ -2,6 +2,7 @@ package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.FailedAssert;
+import dev.rollcall.conformance.tlc.NoStates;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Outcome.Counterexample;
 import dev.rollcall.conformance.tlc.Outcome.Kind;
@@ -74,9 +75,14 @@ final class Walker {
       StateVec initial = tool.getInitStates();
       Function<TLCState, Map<String, Value>> initialParams =
           actions.exported(IntStream.range(0, initial.size()).mapToObj(initial::elementAt));
-      for (int i = 0; i < options.count(); i++) {
+      for (int i = 0; i < options.count() && initial.size() > 0; i++) {
         // Give each trace its own random generator, so that the lengths of earlier traces do not affect it.
         traces.add(trace(initial, initialParams, random.split()));
+      }
+      // A walk may start outside the constraints, but each of its steps ends within them.
+      if (traces.stream().allMatch(trace -> trace.size() == 1)
+          && IntStream.range(0, initial.size()).noneMatch(i -> tool.isInModel(initial.elementAt(i)))) {
+        outcome = NoStates.error(run, actions.describe(spec, run), SpecErrors.translationAdvice(recorder.rawOutput()));
       }
     } catch (Stop stop) {
       outcome = stop.outcome;
@@ -88,9 +94,6 @@ final class Walker {
 
   private List<TraceState> trace(StateVec initial, Function<TLCState, Map<String, Value>> initialParams,
       SplittableRandom random) {
-    if (initial.size() == 0) {
-      throw new IllegalStateException("the spec has no initial state");
-    }
     TLCState state = initial.elementAt(random.nextInt(initial.size()));
     List<TraceState> steps = new ArrayList<>();
     PropertyChecker properties = new PropertyChecker(tool);
