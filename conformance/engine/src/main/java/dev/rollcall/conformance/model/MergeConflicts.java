@@ -10,12 +10,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the files of a spec and its traces that have conflict markers, and says how to resolve each. Immutable.
+ * Lists the files of a spec and its traces that have conflict markers, and resolves the generated ones. Immutable.
  *
  * <p>Under {@link RequiredFiles}, every marker stops a run. Otherwise markers only explain why a spec cannot be read,
  * because one in a comment or in an unused file does no harm.
@@ -26,8 +27,22 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
   /** Excludes the backups that editors and merge tools leave. */
   private static final Pattern NAME =
       Pattern.compile("(?!.*_(BACKUP|BASE|LOCAL|REMOTE)_\\d+\\.)[^.].*\\.(tla|cfgs?|mutant|json|txt|md)");
+  /** Tells a generated index of the traces from a project's own page. */
+  private static final String GENERATED_INDEX = "generates the traces and this page";
 
   private record Conflict(Path file, int line, boolean isGenerated) {}
+
+  /** A text with either side of each conflict. Both versions have everything that was merged without a conflict. */
+  private record Sides(String ours, String theirs) {
+    /** The common ancestor between the sides is optional. */
+    private static final Pattern CONFLICT =
+        Pattern.compile("(?ms)^<{7}(?: [^\n]*)?\n(.*?)^(?:\\|{7}(?: [^\n]*)?\n.*?^)?={7}\n(.*?)^>{7}(?: [^\n]*)?\n");
+
+    static Sides of(String text) {
+      Matcher conflicts = CONFLICT.matcher(text.lines().collect(Collectors.joining("\n", "", "\n")));
+      return new Sides(conflicts.replaceAll("$1"), conflicts.replaceAll("$2"));
+    }
+  }
 
   /**
    * Reads the manifest, like {@link Manifest#read}.
@@ -53,11 +68,38 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
 
   /** @throws BadManifestException if a file has a conflict marker; the message lists all that have one */
   public void requireNone() {
-    List<Conflict> conflicts = Stream.of(specDir, specDir.resolve("configs"), specDir.resolve("mutants"), tracesDir)
-        .map(Path::normalize).distinct().flatMap(directory -> conflictsIn(directory).stream()).toList();
+    List<Conflict> conflicts = all();
     if (!conflicts.isEmpty()) {
       throw new BadManifestException(describe(conflicts));
     }
+  }
+
+  /**
+   * Takes one side of each conflict in the generated files, and returns those files. Does nothing while handwritten
+   * text has a conflict. Taking one side of a whole file would discard what the other side accepted elsewhere in it.
+   */
+  public List<Path> resolveGenerated() throws IOException, InterruptedException {
+    List<Conflict> conflicts = all();
+    List<Path> files =
+        conflicts.stream().allMatch(Conflict::isGenerated) ? conflicts.stream().map(Conflict::file).toList()
+            : List.of();
+    for (Path file : files) {
+      Sides text = Sides.of(TextFile.readLeniently(file));
+      if (file.equals(specDir.resolve(Claims.FILE).normalize())) {
+        Claims.writeMerged(specDir, text.ours, text.theirs);
+      } else {
+        // Parts of two traces may not form a behaviour, so a trace is taken whole if Git has it.
+        Optional<String> whole = !isTrace(file) ? Optional.empty()
+            : Git.output(file.resolveSibling(""), "cat-file", "blob", ":2:./" + file.getFileName());
+        Pins.replace(file, whole.map(trace -> trace + "\n").orElse(text.ours));
+      }
+    }
+    return files;
+  }
+
+  private List<Conflict> all() {
+    return Stream.of(specDir, specDir.resolve("configs"), specDir.resolve("mutants"), tracesDir).map(Path::normalize)
+        .distinct().flatMap(directory -> conflictsIn(directory).stream()).toList();
   }
 
   private List<String> describe(List<Conflict> conflicts) {
@@ -69,11 +111,10 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
       handwritten.forEach(conflict -> lines.add("  " + conflict.file + ", line " + conflict.line));
     }
     if (handwritten.size() < conflicts.size()) {
-      lines.add("In these, the conflicting text is generated, so take either side. During a Git merge:");
-      lines.add(conflicts.stream().filter(Conflict::isGenerated).map(conflict -> conflict.file.toString())
-          .collect(Collectors.joining(" ", "  git checkout --ours ", "")));
+      lines.add("Leave these as they are, because the conflicting text is generated:");
+      conflicts.stream().filter(Conflict::isGenerated).forEach(conflict -> lines.add("  " + conflict.file));
     }
-    lines.add("Then run this, which rewrites the generated files and lists the changed claims:");
+    lines.add("Then run this, which resolves and rewrites the generated files, and lists the changed claims:");
     lines.add("  " + acceptCommand);
     lines.add("Finally, git add the files above and those that it rewrites.");
     return lines;
@@ -91,40 +132,36 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
   private Optional<Conflict> conflictIn(Path file) {
     try {
       String text = TextFile.readLeniently(file);
-      return TextFile.conflictMarkers(text).stream().findFirst()
-          .map(line -> new Conflict(file, line, isGenerated(file, text)));
+      List<Integer> markers = TextFile.conflictMarkers(text);
+      return markers.isEmpty() ? Optional.empty()
+          : Optional.of(new Conflict(file, markers.get(0), isGenerated(file, Sides.of(text))));
     } catch (IOException e) {
       return Optional.empty(); // The check that needs the file reports the error.
     }
   }
 
-  private boolean isGenerated(Path file, String text) {
-    if (file.toString().endsWith(".cfg")) {
-      return text.lines().findFirst().orElse("").startsWith(Configurations.COPY) || differsOnlyInInherited(file);
+  /** Returns whether all conflicts of a file have complete markers, and only generated text. */
+  private boolean isGenerated(Path file, Sides text) {
+    if (!TextFile.conflictMarkers(text.ours).isEmpty()) {
+      return false;
+    } else if (file.toString().endsWith(".cfg")) {
+      return (text.ours.startsWith(Configurations.COPY) && text.theirs.startsWith(Configurations.COPY))
+          || differOnlyInInherited(text);
     }
-    return file.toString().endsWith(ItfWriter.SUFFIX) || file.equals(tracesDir.resolve("README.md").normalize())
-        || RequiredFiles.results(specDir).stream().map(Path::normalize).anyMatch(file::equals);
+    return isTrace(file) || RequiredFiles.results(specDir).stream().map(Path::normalize).anyMatch(file::equals)
+        || (file.equals(tracesDir.resolve("README.md").normalize()) && text.ours.contains(GENERATED_INDEX));
   }
 
-  /**
-   * Returns whether both sides of a configuration have the same handwritten text. Taking one side replaces the whole
-   * file, so this compares the complete versions in Git's index, and not only the conflicting lines.
-   */
-  private boolean differsOnlyInInherited(Path config) {
+  private static boolean isTrace(Path file) {
+    return file.toString().endsWith(ItfWriter.SUFFIX);
+  }
+
+  private boolean differOnlyInInherited(Sides config) {
     try {
-      Optional<List<String>> ours = handwrittenLines(config, ":2");
-      return ours.isPresent() && ours.equals(handwrittenLines(config, ":3"));
+      return InheritedProperties.removedFrom(config.ours, specDir)
+          .equals(InheritedProperties.removedFrom(config.theirs, specDir));
     } catch (IOException e) {
       return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
     }
-  }
-
-  private Optional<List<String>> handwrittenLines(Path config, String stage) throws IOException, InterruptedException {
-    Optional<String> text =
-        Git.output(config.resolveSibling(""), "cat-file", "blob", stage + ":./" + config.getFileName());
-    return text.isEmpty() ? Optional.empty() : Optional.of(InheritedProperties.removedFrom(text.get(), specDir));
   }
 }

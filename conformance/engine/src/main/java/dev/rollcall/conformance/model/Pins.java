@@ -42,10 +42,14 @@ public final class Pins {
 
   /** Reads a generated file that holds a JSON object; empty if the file does not exist. */
   static ObjectNode readObject(Path file) throws IOException {
+    return Files.exists(file) ? parseObject(file, TextFile.read(file)) : JSON.createObjectNode();
+  }
+
+  /** Parses a version of a generated file that holds a JSON object. */
+  static ObjectNode parseObject(Path file, String text) {
     String remedy = ". " + RequiredFiles.RESTORE;
     try {
-      JsonNode all = Files.exists(file) ? JSON.readTree(TextFile.read(file)) : JSON.createObjectNode();
-      if (all instanceof ObjectNode byModel) {
+      if (JSON.readTree(text) instanceof ObjectNode byModel) {
         return byModel;
       }
       throw new BadManifestException(file, "is not a JSON object" + remedy);

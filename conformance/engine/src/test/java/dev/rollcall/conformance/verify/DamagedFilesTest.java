@@ -37,7 +37,7 @@ class DamagedFilesTest extends DoorVerification {
     door.with("Door.cfg", "\\* Copy of model Small", CONFLICT).with("Door_BACKUP_123.tla", CONFLICT);
     assertThatThrownBy(this::verify).isInstanceOf(BadManifestException.class).hasMessageContainingAll(
         "conflict markers in 4 files", "Door.tla, line 2\n", "Acquire.free.mutant, line 2\n",
-        "git checkout --ours " + door.file("Door.cfg") + " " + temp.resolve("traces/EachWasInside.itf.json") + "\n",
+        "generated:\n  " + door.file("Door.cfg") + "\n  " + temp.resolve("traces/EachWasInside.itf.json") + "\n",
         "rollcall verify --accept");
   }
 
@@ -46,7 +46,7 @@ class DamagedFilesTest extends DoorVerification {
   void a_conflict_in_a_handwritten_file_is_resolved_by_hand(String file) throws IOException {
     addConflict(door.file(file));
     assertThatThrownBy(this::verify).hasMessageContainingAll("by hand", file + ", line 2")
-        .hasMessageNotContaining("either side");
+        .hasMessageNotContaining("Leave these");
   }
 
   @ParameterizedTest
@@ -72,7 +72,7 @@ class DamagedFilesTest extends DoorVerification {
   @ValueSource(strings = {"UTF-8", "UTF-16"})
   void a_marker_is_found_in_a_file_with_other_line_ends_and_another_encoding(String encoding) throws IOException {
     Files.write(door.file("pins.json"), ("{\n" + CONFLICT).replace("\n", "\r\n").getBytes(encoding));
-    assertThatThrownBy(this::verify).hasMessageContainingAll("conflict markers in 1 file.", "either side");
+    assertThatThrownBy(this::verify).hasMessageContainingAll("conflict markers in 1 file.", "Leave these");
   }
 
   @Test

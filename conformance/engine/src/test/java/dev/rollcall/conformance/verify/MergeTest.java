@@ -140,9 +140,8 @@ class MergeTest extends DoorVerification {
     assertLossIsListedUntilAccepted("Theirs");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"ours", "theirs"})
-  void following_the_message_about_conflicts_keeps_the_evidence_of_both_sides(String side) throws Exception {
+  @Test
+  void following_the_message_about_conflicts_keeps_the_evidence_of_both_sides() throws Exception {
     assertThat(tryGit("merge", "theirs")).contains("CONFLICT");
     assertThatThrownBy(verification()::accept).isInstanceOf(BadManifestException.class)
         .extracting(e -> e.getMessage().replace(temp + "/", "").replaceAll("line \\d+", "line N")).isEqualTo("""
@@ -150,16 +149,31 @@ class MergeTest extends DoorVerification {
             Resolve these by hand, and keep what each side added:
               door/Door.tla, line N
               door/models.json, line N
-            In these, the conflicting text is generated, so take either side. During a Git merge:
-              git checkout --ours door/Small.cfg %s
-            Then run this, which rewrites the generated files and lists the changed claims:
+            Leave these as they are, because the conflicting text is generated:
+              door/Small.cfg
+              %s
+            Then run this, which resolves and rewrites the generated files, and lists the changed claims:
               rollcall verify --accept
-            Finally, git add the files above and those that it rewrites.""".formatted(String.join(" ", GENERATED)));
+            Finally, git add the files above and those that it rewrites.""".formatted(String.join("\n  ", GENERATED)));
 
+    keepBothSides("Door.tla");
+    keepBothSides("models.json");
+    assertThatThrownBy(verification()::run).hasMessageContaining("conflict markers in 5 files");
+    assertAcceptKeepsBothSides();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ours", "theirs"})
+  void taking_one_side_of_the_generated_files_keeps_the_evidence_of_both_sides(String side) throws Exception {
+    assertThat(tryGit("merge", "theirs")).contains("CONFLICT");
     keepBothSides("Door.tla");
     keepBothSides("models.json");
     takeSide(side, List.of("door/Small.cfg"));
     takeSide(side, GENERATED);
+    assertAcceptKeepsBothSides();
+  }
+
+  private void assertAcceptKeepsBothSides() throws Exception {
     Verdict accepted = verification().accept();
     assertThat(accepted.problems()).isEmpty();
     assertThat(accepted.answer().text()).contains(Pins.FILE).doesNotContain("dropped");
@@ -167,12 +181,28 @@ class MergeTest extends DoorVerification {
     assertThat(verification().run().problems()).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({"MaxUses = 2, MaxUses = 3", "ZLimitOfOurs, 'ZLimitOfOurs\nINVARIANT BothAreInside'"})
-  void a_configuration_that_one_side_edited_by_hand_is_resolved_by_hand(String old, String edited) throws Exception {
-    door.replacing("Small.cfg", old, edited);
+  @Test
+  void a_conflict_in_the_handwritten_lines_of_a_configuration_is_resolved_by_hand() throws Exception {
+    door.replacing("Small.cfg", "ZLimitOfOurs", "ZLimitOfOurs\nINVARIANT BothAreInside");
     commit();
     assertThat(tryGit("merge", "theirs")).contains("CONFLICT");
     assertThatThrownBy(verification()::run).hasMessageContaining("Small.cfg, line ");
+  }
+
+  @Test
+  void the_edits_of_the_other_side_survive_the_conflicts_and_an_undone_one_is_named() throws Exception {
+    git("checkout", "-q", "theirs");
+    door.replacing("Door.tla", "Cardinality(holder) <= 1", "Cardinality(holder) <= 1 /\\ holder \\subseteq Clients")
+        .replacing("Small.cfg", "SPECIFICATION", "\\* Edited by hand.\nSPECIFICATION");
+    assertThat(verification().accept().problems()).isEmpty();
+    commit();
+    git("checkout", "-q", "ours");
+    assertThat(tryGit("merge", "theirs")).contains("CONFLICT");
+    keepBothSides("Door.tla");
+    keepBothSides("models.json");
+    door.replacing("Door.tla", " /\\ holder \\subseteq Clients", "");
+
+    assertThat(verification().accept().answer().text()).contains("changed INVARIANT MutualExclusion");
+    assertThat(door.file("Small.cfg")).content().startsWith("\\* Edited by hand.");
   }
 }

@@ -180,6 +180,10 @@ final class VerifyCommand implements Callable<Integer> {
       return ScopeOptions.printList(workspace.manifest());
     }
     refuseConflictingOptions(subject);
+    if (accept) { // The verification would resolve them too, but the manifest is needed before it starts.
+      workspace.conflicts().resolveGenerated().forEach(file -> System.out.println("Resolved the conflicts in " + file));
+    }
+    scope.requireIn(set.models(), workspace);
     if (set.deep) {
       return new DeepExploration(workspace, Production.systems()).run(scope.names(), Duration.ofMinutes(minutes));
     }
@@ -241,7 +245,6 @@ final class VerifyCommand implements Callable<Integer> {
       throw new BadInputException("--deep and --accept cannot be combined, because --deep does not check the "
           + "specification");
     }
-    scope.requireIn(set.models(), workspace);
   }
 
   /** An interrupted run must not leave the previous run's verdict or report behind. */

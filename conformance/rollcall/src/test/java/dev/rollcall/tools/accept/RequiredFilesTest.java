@@ -108,4 +108,17 @@ class RequiredFilesTest {
     Files.writeString(manifest, Files.readString(manifest).replace("\"filesMustBeIntact\": true,", ""));
     prepareRun();
   }
+
+  @Test
+  void accepting_resolves_the_conflicts_of_generated_files_before_it_reads_the_manifest() throws IOException {
+    Path pins = copy.resolve("tla/pins.json");
+    String merged = Files.readString(pins);
+    Files.writeString(pins, merged + "<<<<<<< HEAD\n=======\ntheirs\n>>>>>>> other\n");
+    // The unknown name ends the run as soon as the manifest is read.
+    CommandRun run = CommandRun.of("verify", "--accept", "Unknown", "--spec", copy.resolve("tla").toString(),
+        "--traces", copy.resolve("conformance/traces").toString(), "--out", copy.resolve("out").toString());
+    assertThat(run.out()).contains("Resolved the conflicts in " + pins);
+    assertThat(run.err()).contains("Unknown").doesNotContain("conflict");
+    assertThat(pins).hasContent(merged);
+  }
 }
