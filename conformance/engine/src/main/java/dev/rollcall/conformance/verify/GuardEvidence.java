@@ -4,6 +4,7 @@ import dev.rollcall.conformance.model.DeclaredRefusal;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.RequiredMutants;
 import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Tlc;
@@ -17,9 +18,11 @@ import dev.rollcall.conformance.verify.jobs.Problems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Fails a {@link Verification} if a guard or a property is untested. There are four rules:
@@ -40,6 +43,8 @@ final class GuardEvidence {
   private final JobScheduler jobs;
   private final TraceReplays replays;
   private final Verification.Advice advice;
+  /** The witnesses that {@link #requireRefusalsAfterEdit} has reported. */
+  private final Set<String> reported = new HashSet<>();
 
   /** The cached result of a witness that shows all its refusals. */
   record Shown(String witness) {}
@@ -103,11 +108,39 @@ final class GuardEvidence {
     }
   }
 
+  /**
+   * Applies the first rule ahead of its step, to each witness that the edited spec can still follow. A committed trace
+   * may be outdated, so it only selects the witnesses that TLC follows again.
+   */
+  void requireRefusalsAfterEdit() throws IOException {
+    Map<String, List<DeclaredRefusal>> declared = DeclaredRefusal.byWitness(options.specDir());
+    Witnesses tlc = new Witnesses(options.specDir(), options.files().workDir().resolve("witnesses"));
+    for (Manifest.Witness witness : scope.whole().witnesses()) {
+      List<DeclaredRefusal> refusals = declared.getOrDefault(witness.name(), List.of());
+      if (!refusals.isEmpty() && plan.edits().mayAffect(witness.module())) {
+        List<Problem> missing = options.files().witnesses().read(witness)
+            .filter(committed -> !shows(witness, refusals, committed))
+            .flatMap(committed -> tlc.along(witness, committed).trace())
+            .map(current -> missingRefusals(witness, refusals, current)).orElse(List.of());
+        missing.forEach(problem -> reported.add(problem.subject()));
+        problems.add(missing);
+      }
+    }
+  }
+
+  private boolean shows(Manifest.Witness witness, List<DeclaredRefusal> refusals, Trace committed) {
+    try {
+      return missingRefusals(witness, refusals, committed).isEmpty();
+    } catch (RuntimeException e) {
+      return false; // The trace has outdated variables or values, on which an evaluation can fail in any way.
+    }
+  }
+
   private void requireRefusals(JobFindings found) throws IOException {
     Map<String, List<DeclaredRefusal>> declared = DeclaredRefusal.byWitness(options.specDir());
     for (Manifest.Witness witness : scope.selected().witnesses()) {
       Optional<Path> trace = replays.currentTrace(witness, found.witnesses());
-      if (declared.containsKey(witness.name()) && trace.isPresent()) {
+      if (declared.containsKey(witness.name()) && trace.isPresent() && !reported.contains(witness.name())) {
         problems.add(missingRefusals(witness, declared.get(witness.name()), trace.get()));
       }
     }
@@ -119,18 +152,21 @@ final class GuardEvidence {
     if (plan.cache().find(key, Shown.class).isPresent()) {
       return List.of();
     }
-    Trace trace = ItfReader.readAll(file);
-    List<Problem> missing = Tlc.evaluate(witness.runIn(options.specDir()), spec -> refusals.stream()
+    List<Problem> missing = missingRefusals(witness, refusals, ItfReader.readAll(file));
+    if (missing.isEmpty()) {
+      plan.cache().put(key, new Shown(witness.name()));
+    }
+    return missing;
+  }
+
+  private List<Problem> missingRefusals(Manifest.Witness witness, List<DeclaredRefusal> refusals, Trace trace) {
+    return Tlc.evaluate(witness.runIn(options.specDir()), spec -> refusals.stream()
         .flatMap(refusal -> refusal.whyNotShown(spec, witness, trace).stream().map(why -> Kind.WEAK_SPEC.of(
             witness.name(), "witness " + witness.name() + " (" + witness.module() + ".tla) does not test the guard "
                 + refusal.guard() + ": " + why
                 + "\nChange the witness so that only this guard is false, or correct its field \"refuses\" in "
                 + Manifest.FILE + ".")))
         .toList());
-    if (missing.isEmpty()) {
-      plan.cache().put(key, new Shown(witness.name()));
-    }
-    return missing;
   }
 
   private boolean isInScope(String guard) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a run finds before any search. Nobody enters in the model Empty, so it sees no edit of an action. */
@@ -175,6 +176,35 @@ class SpecEditTest extends DoorVerification {
     door.replacing("Door.tla", "holder = {}\n" + LIMIT, "{} = holder\n  /\\ MaxUses > uses[c]");
     assertThat(answerBeforeAnyModel("door")).doesNotContain("refuted")
         .contains("Acquire.free does not fit the spec, and did not run", "Acquire.limit does not fit");
+  }
+
+  /** The witness takes Acquire(c = c1), and ends with Release(c = c1). */
+  private void declareRefusal(String step, String guard) {
+    String story = "\"A client comes out again.\"";
+    door.replacing("models.json", story, story + ", \"refuses\": {\"" + step + "\": \"" + guard + "\"}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"door, true", "Empty, true", "door, false"})
+  @Tag("slow")
+  void an_outdated_refusal_is_listed_once_with_the_outdated_mutants(String name, boolean failFast) throws Exception {
+    declareRefusal("Acquire(c = c2)", "holder = {}");
+    door.replacing("Door.tla", "holder = {}\n" + LIMIT, "holder = {} \\/ Clients = {}\n" + LIMIT);
+    Verdict verdict = new Verification(options("out", 1, failFast, false), new Systems(Map.of("door", CORRECT)),
+        (stage, jobs) -> Progress.NONE, problem -> {}).limitedTo(List.of(name)).run();
+    assertThat(verdict.answer().text()).contains("Acquire.free does not fit the spec", "field \"refuses\"");
+    assertThat(verdict.problems()).filteredOn(problem -> problem.contains("does not test the guard")).singleElement()
+        .asString().contains("refused by holder = {} \\/ Clients = {}");
+  }
+
+  @Test
+  @Tag("slow")
+  void a_refusal_that_only_an_outdated_trace_lacks_is_not_listed_with_the_outdated_mutants() throws Exception {
+    declareRefusal("Acquire(c = c2)", "holder = {}");
+    Path trace = temp.resolve("traces/SomeoneComesOut.itf.json");
+    Files.writeString(trace, Files.readString(trace).replace("{\"#set\": [\"c1\"]}", "{\"#set\": []}"));
+    door.replacing("Door.tla", LIMIT, "  /\\ MaxUses > uses[c]");
+    assertThat(answerBeforeAnyModel("door")).contains("Acquire.limit does not fit").doesNotContain("refuses");
   }
 
   @Test
