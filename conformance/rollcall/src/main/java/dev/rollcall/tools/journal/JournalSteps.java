@@ -77,7 +77,8 @@ final class JournalSteps {
     }
     store.apply(event);
     store.withWrongHeartbeat().ifPresent(node -> {
-      throw new EventNumbers.ContradictionException("the heartbeat of " + node + " does not match its record");
+      throw new EventNumbers.ContradictionException("the heartbeat of " + node + " does not match its record",
+          StoreVariables.class);
     });
     Map<String, Value> params = new TreeMap<>();
     params.put(event.target().isPresent() ? "d" : "p", process(event.node(), process));
