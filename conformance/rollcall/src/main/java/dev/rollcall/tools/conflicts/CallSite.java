@@ -16,7 +16,7 @@ public final class CallSite {
   private final Throwable stack = new Throwable();
 
   /** Returns whether this thread is in a method that the class itself declares. Costs less than {@link #isIn}. */
-  static boolean isCalledFrom(Class<?> type) {
+  public static boolean isCalledFrom(Class<?> type) {
     return WALKER.walk(frames -> frames.anyMatch(frame -> frame.getDeclaringClass() == type));
   }
 

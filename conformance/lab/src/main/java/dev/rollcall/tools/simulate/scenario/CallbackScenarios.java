@@ -39,11 +39,23 @@ final class CallbackScenarios extends Script {
   @Checks({CALLBACKS_ALTERNATE, NOTHING_LEFT_BEHIND})
   void a_start_that_throws_is_repeated_without_a_stop() {
     ScriptedMember n1 = member(oneOf(LISTENER, PARALLEL_LISTENER, WORKER, JOB, SERVICE));
-    n1.throwIn("start x");
+    // A listener's actor does not start again after an expiry.
+    int earlierStarts = n1.kind() == LISTENER || n1.kind() == PARALLEL_LISTENER ? 0 : oneOf(0, 1);
+    if (earlierStarts == 0) {
+      n1.throwIn("start x");
+      n1.request("x");
+    } else {
+      n1.take("x");
+      n1.throwIn("start x");
+      n1.cut();
+      expireAndRegain(n1);
+    }
 
-    n1.request("x");
-    await(n1.saw(2, "start x"), RECOVERY);
-    expect(not(n1.saw("stop x")));
+    await(n1.saw(earlierStarts + 2, "start x"), RECOVERY);
+    expect(n1.saw(earlierStarts, "stop x"));
+    n1.release("x");
+    await(not(n1.owns("x")));
+    n1.take("x");
   }
 
   @Checks(NOTHING_LEFT_BEHIND)
@@ -62,9 +74,15 @@ final class CallbackScenarios extends Script {
 
     n1.cut();
     await(not(n1.hasLease()), FAILOVER);
-    n1.unblockAll();
-    pass(SOON);
-    n1.heal();
+    either(() -> {
+      n1.unblockAll();
+      pass(SOON);
+      n1.heal();
+    }, () -> {
+      // The cancelled start is still queued, ahead of the next one.
+      expireAndRegain(n1);
+      n1.unblockAll();
+    });
     await(n1.works("x"), LEASE);
   }
 
@@ -78,6 +96,11 @@ final class CallbackScenarios extends Script {
     n1.unblockAll();
     n1.heal();
     await(n1.saw("resumes [other1]", "start x"));
+
+    n1.on("leaseRegained", () -> n1.callback("resumes " + n1.api().actors().running().keySet()));
+    n1.cut();
+    expireAndRegain(n1);
+    expect(n1.saw("resumes [other1, x]"));
   }
 
   @Checks(STOPS_PRECEDE_LEFT)
@@ -119,6 +142,7 @@ final class CallbackScenarios extends Script {
   @Checks(NOTHING_OPENS_AFTER_LEAVE)
   void leave_cancels_a_worker_that_has_not_begun_to_open() {
     ScriptedMember n1 = memberWithQueuedStart(WORKER);
+    await(n1.activate("y").succeeds());
     ScriptedMember n2 = member(WORKER);
     either(() -> {}, () -> {
       n1.stallStore();
@@ -129,7 +153,11 @@ final class CallbackScenarios extends Script {
     pass(oneOf(Duration.ZERO, MOMENT));
     n1.unblockAll();
     n1.heal();
-    await(n2.works("x"), LEASE);
+    await(n2.works("x").and(not(n1.isInView())), LEASE);
+
+    // The cancelled starts do not count as hung.
+    joined(n1);
+    keep(not(n1.isFailingHost()), LEASE.plus(SOON));
   }
 
   @Checks(NOTHING_OPENS_AFTER_LEAVE)
@@ -151,8 +179,10 @@ final class CallbackScenarios extends Script {
         member.take("other" + i);
       }
     } else {
-      member.block("gained");
-      member.listen("x");
+      either(member::blockElectionThreads, () -> {
+        member.block("gained");
+        member.listen("x");
+      });
     }
     member.request("x");
     await(member.owns("x"));

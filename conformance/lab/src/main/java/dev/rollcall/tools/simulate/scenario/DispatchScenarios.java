@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate.scenario;
 
 import static dev.rollcall.tools.history.Guarantee.FUTURES_COMPLETE;
 import static dev.rollcall.tools.history.Guarantee.HANDLERS_KEEP_ORDER;
+import static dev.rollcall.tools.history.Guarantee.STOPS_ONLY_FOR_CAUSE;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
 
 import dev.rollcall.ActorId;
@@ -39,6 +40,23 @@ final class DispatchScenarios extends ClusterScript {
     Wait wait = anyDirectWait();
 
     await(stage(n1, "located", locate(n1), () -> wait.until(place(n1, "x"))).succeeds(), MOMENT);
+  }
+
+  @Checks(STOPS_ONLY_FOR_CAUSE)
+  void a_request_that_waits_for_a_thread_across_a_rejoin_does_not_stop_the_next_worker() {
+    ScriptedMember n1 = joined(outsiderOnPool(1));
+    n1.take("x");
+    n1.block("located");
+    stage(n1, "located", locate(n1), () -> {});
+    await(n1.saw("located"));
+    n1.activate("x");
+    n1.leave();
+    n1.join();
+    await(n1.saw(2, "start x"), LEASE);
+
+    n1.unblockAll();
+
+    keep(n1.works("x"), SOON);
   }
 
   @Checks(FUTURES_COMPLETE)
@@ -144,6 +162,11 @@ final class DispatchScenarios extends ClusterScript {
     ScriptedMember n1 = member(WORKER, builder -> builder.strictHandlerOrder(isStrict));
     List<String> handlers = names("handler ", 4);
     handlers.forEach(n1::block);
+    either(() -> {}, () -> {
+      n1.block("earlier 1");
+      openWithBacklog(n1, names("earlier ", 2));
+      await(n1.deactivate("x").succeeds());
+    });
 
     openWithBacklog(n1, handlers);
     for (int i = 1; i < handlers.size(); i++) {

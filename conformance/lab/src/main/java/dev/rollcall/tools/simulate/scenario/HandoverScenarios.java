@@ -29,6 +29,7 @@ final class HandoverScenarios extends Script {
     WorkKind kind = oneOf(WorkKind.values());
     String slowCallback = oneOf("start x", "stop x");
     ScriptedMember n1 = member(kind);
+    either(() -> {}, () -> stopBeforeTheDrainTimeout(n1), () -> leaveWithoutAnotherHost(n1));
     ScriptedMember n2 = member(kind);
     n1.block(slowCallback);
     n1.take("x");
@@ -38,6 +39,29 @@ final class HandoverScenarios extends Script {
     keep(n1.owns("x"), DRAIN_TIMEOUT.minus(SOON));
     n1.unblock(slowCallback);
     await(n2.works("x"));
+  }
+
+  /** The timeout of this drain would pass during the next one. */
+  private void stopBeforeTheDrainTimeout(ScriptedMember member) {
+    member.take("x");
+    member.release("x");
+    await(not(member.owns("x")));
+    pass(DRAIN_TIMEOUT.dividedBy(2));
+  }
+
+  /** The handover of this leave has ended when "x" stops, and a queued join follows at once. */
+  private void leaveWithoutAnotherHost(ScriptedMember member) {
+    member.take(WORKER, "other");
+    member.take("x");
+    member.block("stop x");
+    member.leave();
+    Call<?> join = member.join();
+    pass(SOON);
+    member.unblock("stop x");
+    await(join.succeeds());
+    pass(SOON);
+    member.release("x");
+    await(not(member.owns("x")));
   }
 
   @Checks(WORKS_ONLY_WHILE_PLACED)
@@ -104,6 +128,12 @@ final class HandoverScenarios extends Script {
     WorkKind kind = oneOf(LISTENER, PARALLEL_LISTENER, WORKER);
     ScriptedMember n1 = member(kind);
     ScriptedMember n2 = member(kind, builder -> builder.startTimeout(LEASE));
+    either(() -> {}, () -> {
+      // The timeout of this start would pass during the next one.
+      n2.take("x");
+      await(n2.deactivate("x").succeeds());
+      pass(LEASE.dividedBy(2));
+    });
     n2.block("start x");
     n2.take("x");
 
@@ -111,16 +141,26 @@ final class HandoverScenarios extends Script {
     await(not(n2.owns("x")), LEASE.plus(SOON));
     await(n1.works("x"), RECOVERY);
     n2.unblock("start x");
-    await(n2.saw("stop x"), AT_ONCE);
+    await(not(n2.works("x")), AT_ONCE);
   }
 
   @Checks(WORKS_ONLY_WHILE_PLACED)
   void a_start_has_no_timeout_by_default() {
     ScriptedMember n1 = member(oneOf(LISTENER, WORKER));
+    either(() -> {}, () -> {
+      n1.take("earlier");
+      pass(LEASE);
+      // Two starts that hang make a host refuse other actors, but only after a lease, and only until they end.
+      n1.block("start y");
+      await(n1.activate("y").succeeds());
+    });
     n1.block("start x");
-    n1.take("x");
+    n1.activate("x");
 
+    keep(not(n1.isFailingHost()), LEASE.minus(SOON));
     keep(n1.owns("x"), DRAIN_TIMEOUT.multipliedBy(4));
+    n1.unblockAll();
+    await(not(n1.isFailingHost()));
   }
 
   @Checks(SELF_WAIT_RELEASES)

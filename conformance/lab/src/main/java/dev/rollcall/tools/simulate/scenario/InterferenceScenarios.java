@@ -4,10 +4,12 @@ import static dev.rollcall.tools.history.Guarantee.DRAIN_TIMEOUT_RELEASES;
 import static dev.rollcall.tools.history.Guarantee.LAST_REQUEST_WINS;
 import static dev.rollcall.tools.history.Guarantee.NOTHING_LEFT_BEHIND;
 import static dev.rollcall.tools.history.Guarantee.NO_LOCK_IS_LEFT_BEHIND;
+import static dev.rollcall.tools.history.Guarantee.PLACEMENT_FOLLOWS_STRATEGY;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.JOB;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LEADER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LISTENER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LOCK;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.PARALLEL_LISTENER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.SERVICE;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_COMMITTED;
@@ -15,6 +17,7 @@ import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_COMMI
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_NOT_COMMITTED;
 
 import dev.rollcall.LeastLoaded;
+import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.tools.simulate.schedule.ScheduledAction;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +108,43 @@ final class InterferenceScenarios extends Script {
 
     pass(DRAIN_TIMEOUT.plus(SOON));
     n2.take("x");
+  }
+
+  @Checks(NOTHING_LEFT_BEHIND)
+  void an_actor_that_is_moved_back_to_its_overdue_work_runs_elsewhere() {
+    ScriptedMember n1 = member(oneOf(PARALLEL_LISTENER, WORKER));
+    ScriptedMember n2 = member();
+    n1.block("stop x");
+    n1.take("x");
+    n1.mayOverlapAfter(DRAIN_TIMEOUT);
+    n1.move("x", n2);
+    await(n2.works("x"), DRAIN_TIMEOUT.plus(SOON));
+
+    await(n2.move("x", n1).succeeds());
+
+    await(n2.saw(2, "start x"), DRAIN_TIMEOUT.plus(LEASE));
+  }
+
+  @Checks(PLACEMENT_FOLLOWS_STRATEGY)
+  void a_host_refuses_actors_across_a_rejoin_until_its_hung_starts_have_ended() {
+    ScriptedMember n1 = member();
+    ScriptedMember n2 = member(WORKER);
+    // The last two starts stay queued, and the end of the incarnation cancels them.
+    for (int i = 0; i < Purpose.OPEN.quota() + 2; i++) {
+      n2.block("start a" + i);
+      n2.throwIn("start a" + i);
+      await(n2.activate("a" + i).succeeds());
+    }
+    await(n2.isFailingHost(), LEASE.plus(SOON));
+
+    failAndRejoin(n2);
+
+    await(n1.place("during").succeeds());
+    expect(n1.owns("during"));
+    n2.unblockAll();
+    pass(LEASE.multipliedBy(10));
+    n1.place("trial");
+    await(n2.works("trial"));
   }
 
   @Checks(NO_LOCK_IS_LEFT_BEHIND)

@@ -31,6 +31,8 @@ import java.util.concurrent.TimeoutException;
 
 /** Scenarios for what locks guarantee beyond elections. */
 final class LockScenarios extends Script {
+  /** How long a member keeps its place in a queue after its last caller has given up. */
+  private static final Duration GRACE_PERIOD = ScenarioRun.SETTINGS.electionSlot().multipliedBy(5);
 
   @Checks({ONE_THREAD_HOLDS, ONLY_THE_HOLDERS_FENCE_PASSES})
   void the_next_thread_waits_until_the_holder_has_closed_even_a_lost_lock() {
@@ -74,6 +76,13 @@ final class LockScenarios extends Script {
     LockCaller second = waiter(n1);
     first.close();
     await(second.holds());
+    either(() -> {}, () -> {
+      await(n2.leave().succeeds());
+      n2.join();
+      // The member's thread has yet to process the join.
+      await(n2.call("lock(y).acquireAsync()", api -> api.lock("y").acquireAsync().thenAccept(ClusterLock.Held::close))
+          .succeeds());
+    });
     LockCaller third = n2.lock("x").acquire();
 
     either(second::close, n1::pause, n1::leave);
@@ -193,6 +202,10 @@ final class LockScenarios extends Script {
     LockCaller later = waiter(n3);
 
     await(impatient.fails(TimeoutException.class));
+    either(() -> {}, () -> {
+      // The first grace period would end early in the second one.
+      await(n2.lock("x").acquire(GRACE_PERIOD.minus(roundTrips(1))).fails(TimeoutException.class));
+    });
     passRoundTrips(6);
     LockCaller retry = waiter(n2);
     holder.close();
@@ -311,6 +324,7 @@ final class LockScenarios extends Script {
     n1.take(locks);
     n2.request(locks);
     pass(SOON);
+    either(() -> {}, () -> failAndRejoin(n2));
 
     for (String lock : locks) {
       n1.release(lock);

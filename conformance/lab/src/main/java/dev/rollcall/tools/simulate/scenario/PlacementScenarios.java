@@ -244,8 +244,7 @@ final class PlacementScenarios extends ClusterScript {
   void a_host_on_which_two_actors_fail_gets_no_others_for_a_lease() {
     ScriptedMember n1 = member();
     ScriptedMember n2 = member();
-    Condition isEjected = new Condition("n2 reports HOST_FAILING",
-        () -> n2.api().health().complainsOf(Complaint.Code.HOST_FAILING));
+    Condition isEjected = n2.isFailingHost();
     for (String actor : List.of("x", "y")) {
       keep(not(isEjected), DETECTION);
       n2.throwIn("start " + actor);

@@ -85,12 +85,23 @@ final class RequestScenarios extends Script {
   void a_move_follows_an_earlier_request_and_precedes_a_later_one() {
     ScriptedMember n1 = member();
     ScriptedMember n2 = member();
+    either(() -> {}, () -> leaveAndJoin(n2), () -> failDuringAnArrival(n2, n1));
 
     n1.activate("x");
     Call<?> move = n1.move("x", n2);
     passRoundTrips(oneOf(0, 4));
     either(() -> n1.activate("x"), () -> n1.place("x"), () -> n1.deactivate("x"));
     settle(move.succeeds().and(n2.works("x")));
+  }
+
+  /** The incarnation ends before the member learns that it has activated an actor that was moved to it. */
+  private void failDuringAnArrival(ScriptedMember member, ScriptedMember other) {
+    other.take("earlier");
+    member.holdNextReply("reply");
+    other.move("earlier", member);
+    await(member.saw("reply"));
+    failAndRejoin(member);
+    member.unblock("reply");
   }
 
   @Checks(LAST_REQUEST_WINS)
@@ -196,10 +207,22 @@ final class RequestScenarios extends Script {
   void a_campaign_waits_for_the_leader_and_then_completes() {
     ScriptedMember n1 = member(LEADER);
     ScriptedMember n2 = member(LEADER);
+    boolean hasLed = oneOf(false, true);
+    if (hasLed) {
+      n2.take("x");
+      await(n2.resign("x").succeeds());
+    }
     n1.take("x");
     await(n1.campaign("x").succeeds(), AT_ONCE);
+    if (hasLed) {
+      n2.evict();
+      await(not(n2.isInView()), LEASE.plus(SOON));
+      pass(MOMENT);
+      n2.join();
+    }
+    n2.listen("x");
     Call<?> campaign = n2.campaign("x");
-    keep(not(campaign.isDone()), SOON);
+    keep(not(campaign.isDone()).and(not(n2.saw("gained"))), SOON);
 
     either(() -> n1.resign("x"), n1::leave, n1::crash, () -> n2.resign("x"), n2::close, n2::evict);
     await(campaign.isDone(), FAILOVER);
@@ -209,7 +232,8 @@ final class RequestScenarios extends Script {
   void requests_complete_although_the_member_stops() {
     ScriptedMember n1 = member(WORKER);
     ScriptedMember n2 = member(WORKER);
-    n1.take("moved", "deactivated");
+    n1.take("moved", "deactivated", "stopping");
+    either(() -> {}, () -> n1.block("stop stopping"));
     n1.move("moved", n2);
     n1.deactivate("deactivated");
     n1.activate("activated");
@@ -219,6 +243,9 @@ final class RequestScenarios extends Script {
     either(n1::leave, n1::close);
     pass(SOON);
     n1.activate("late");
+    n1.move("stopping", n2);
+    pass(MOMENT);
+    n1.unblockAll();
     n1.join();
     await(allCallsAreDone(), LEASE);
   }

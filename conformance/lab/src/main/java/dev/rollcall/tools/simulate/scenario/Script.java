@@ -84,6 +84,29 @@ abstract class Script {
     return member;
   }
 
+  /** Gives the member a new incarnation, after a graceful leave. */
+  final void leaveAndJoin(ScriptedMember member) {
+    await(member.leave().succeeds());
+    joined(member);
+  }
+
+  /** Gives the member a new incarnation, after another member has marked it as failed. */
+  final void failAndRejoin(ScriptedMember member) {
+    member.cut();
+    await(not(member.isInView()), RECOVERY);
+    member.heal();
+    await(member.isInView(), RECOVERY);
+    pass(MOMENT);
+  }
+
+  /** Ends the member's fault as soon as its lease has expired, and waits for the next heartbeat. */
+  final void expireAndRegain(ScriptedMember member) {
+    await(not(member.hasLease()), RECOVERY);
+    member.heal();
+    await(member.hasLease(), LEASE);
+    pass(MOMENT);
+  }
+
   /** Starts the next process, which does not join. */
   final ScriptedMember outsider() {
     return run.start(run.fleet().add(), WorkKind.LISTENER, builder -> {});

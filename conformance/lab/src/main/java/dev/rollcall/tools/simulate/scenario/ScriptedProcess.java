@@ -7,9 +7,13 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.doctor.Eviction;
+import dev.rollcall.migration.StepGroup;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.loop.Supervisor;
+import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.conflicts.CallSite;
+import dev.rollcall.tools.harness.InterceptedStore;
 import dev.rollcall.tools.simulate.cluster.FaultyStore.ThrowPoint;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
@@ -167,6 +171,21 @@ abstract class ScriptedProcess {
     } else {
       run.after(run.roundTrip().dividedBy(4), () -> cutAtCommitOf(effect));
     }
+  }
+
+  /**
+   * Holds back the reply to the next step that acquires or releases a name, in a blocked callback. The step must begin
+   * before the next {@link #heal}.
+   */
+  final void holdNextReply(String callback) {
+    block(callback);
+    machine.storeFaults().intercept(transaction -> InterceptedStore.committingWith(transaction, open -> {
+      CommitOutcome outcome = open.tryCommit();
+      if (!invoked.contains(callback) && CallSite.isCalledFrom(StepGroup.class)) {
+        callback(callback);
+      }
+      return outcome;
+    }));
   }
 
   /** Makes transactions block until they time out. */
