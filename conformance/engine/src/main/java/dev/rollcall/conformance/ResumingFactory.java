@@ -1,6 +1,6 @@
 package dev.rollcall.conformance;
 
-import dev.rollcall.conformance.replay.Requests;
+import dev.rollcall.conformance.replay.Choices;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.trace.Trace;
@@ -36,12 +36,13 @@ final class ResumingFactory implements SystemUnderTest.Factory {
   @Override
   public SystemUnderTest start(TraceHeader header, TraceState first) {
     SystemUnderTest system = factory.start(header, prefix.states().get(0));
+    Choices choices = new Choices(factory, system, header);
     try {
       for (TraceState next : prefix.states().subList(1, prefix.states().size())) {
-        StepResult result = system.perform(next.action(), Requests.params(factory, system, next), next.vars());
+        StepResult result = system.perform(next.action(), choices.request(next), next.vars());
         if (result instanceof StepResult.Refused) {
           // The prefix has been replayed before, so the system refuses only the choices.
-          system.perform(next.action(), Requests.withoutChoices(system, next), next.vars());
+          system.perform(next.action(), choices.requestWithoutChoices(next), next.vars());
         }
       }
       return system;

@@ -1,15 +1,8 @@
 package dev.rollcall.conformance.replay;
 
-import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
-import dev.rollcall.conformance.trace.NondeterministicParams;
 import dev.rollcall.conformance.trace.Remedy;
-import dev.rollcall.conformance.trace.StatePaths;
-import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
-import dev.rollcall.conformance.trace.Value;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -21,28 +14,6 @@ public final class OtherResultException extends UnreplayableTraceException {
 
   OtherResultException(String message) {
     super(message);
-  }
-
-  /** Throws if the state that the system has reached is one of the alternatives of the trace's state. */
-  static void throwIfAlternative(TraceHeader header, TraceState state, Map<String, Value> observed, Mismatch mismatch) {
-    if (mismatch.kind() != Kind.STATE_DIFFERS) {
-      return;
-    }
-    Map<String, Value> actual = new HashMap<>(observed);
-    mismatch.details().differences().forEach(each -> actual.put(each.variable(), each.actual()));
-    for (Map<String, Value> alternative : NondeterministicParams.alternatives(state.params())) {
-      Map<String, Value> allowed = new HashMap<>(observed);
-      allowed.putAll(StatePaths.without(alternative, StatePaths.ignoredIn(header)));
-      allowed.keySet().retainAll(observed.keySet());
-      if (allowed.equals(actual)) {
-        throw of(state, mismatch, "The spec allows both");
-      }
-      allowed.replaceAll(
-          (name, value) -> alternative.get(name) instanceof Value.Unserializable ? actual.get(name) : value);
-      if (allowed.equals(actual)) {
-        throw of(state, mismatch, "The spec allows too many results for the trace to tell whether this is one");
-      }
-    }
   }
 
   /** @param verdict a sentence on what the spec allows, without its full stop */

@@ -2,9 +2,13 @@ package dev.rollcall.conformance.replay;
 
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.TraceStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -28,6 +32,8 @@ public final class RefusalPass {
   /** For each state index modulo {@link #SPACING}, the largest number of disabled steps in any such state. */
   private final int[] widths = new int[SPACING];
   private final List<String> tried = new ArrayList<>();
+  /** The states of the first pass, if later passes will replay them. */
+  private final List<TraceState> kept = new ArrayList<>();
   private int position;
 
   /** Creates the first replay pass, which tries every disabled step in every state. */
@@ -73,8 +79,30 @@ public final class RefusalPass {
     return List.of(disabled.get(index));
   }
 
+  /** Keeps a state for the later passes, if the system needs them. Call once per state. */
+  void keepIfNeeded(TraceState state, SystemUnderTest system) {
+    boolean isNeeded =
+        state.index() == 0 ? isFirst() && state.enabled().isPresent() && !system.showsHiddenState() : !kept.isEmpty();
+    if (isNeeded) {
+      kept.add(state);
+    }
+  }
+
+  /** Runs the remaining passes on the kept states. Returns the first divergence, or else this pass's result. */
+  ReplayResult repeatIfNeeded(
+      ReplayResult result, TraceStream trace, BiFunction<TraceStream, RefusalPass, ReplayResult> replay) {
+    if (result instanceof Diverged || kept.isEmpty()) {
+      return result;
+    }
+    Trace states = new Trace(trace.header(), kept);
+    Optional<ReplayResult> found =
+        repeat(pass -> replay.apply(states.stream(trace.name()), pass) instanceof Diverged diverged
+            ? Optional.of(pass.noted(diverged)) : Optional.empty());
+    return found.orElse(result);
+  }
+
   /** Runs the remaining replay passes, each with different disabled steps, and returns the first failure. */
-  <T> Optional<T> repeat(Function<RefusalPass, Optional<T>> path) {
+  private <T> Optional<T> repeat(Function<RefusalPass, Optional<T>> path) {
     for (int start = 0; start < SPACING; start++) {
       for (int step = 0; step < widths[start]; step++) {
         Optional<T> found = path.apply(new RefusalPass(start, step));

@@ -1,0 +1,114 @@
+package dev.rollcall.conformance.replay;
+
+import dev.rollcall.conformance.replay.ReplayResult.Kind;
+import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.trace.NondeterministicParams;
+import dev.rollcall.conformance.trace.Picks;
+import dev.rollcall.conformance.trace.StatePaths;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Handles the nondeterminism of a trace's steps: which choices a system is sent, and whether a choice of its own
+ * explains a mismatch.
+ */
+public final class Choices {
+  private final SystemUnderTest.Factory factory;
+  private final SystemUnderTest system;
+  private final TraceHeader header;
+
+  public Choices(SystemUnderTest.Factory factory, SystemUnderTest system, TraceHeader header) {
+    this.factory = factory;
+    this.system = system;
+    this.header = header;
+  }
+
+  /** Returns the parameters that exploration would send for a step, with its choices if the system takes them. */
+  public Map<String, Value> request(TraceState step) {
+    Map<String, Value> asked = requestWithoutChoices(step);
+    return sent(step).isEmpty() ? asked : NondeterministicParams.withChoices(asked, sent(step));
+  }
+
+  /** Returns the parameters of a step, except those that the system chooses itself. */
+  public Map<String, Value> requestWithoutChoices(TraceState step) {
+    return step.params() instanceof Picks || system.chosenParameters(step.action()).isEmpty() ? step.params()
+        : ActionInstance.asked(system, step.action(), step.params()).params();
+  }
+
+  private Map<String, Value> sent(TraceState step) {
+    return factory.takesChoices() ? NondeterministicParams.choices(step.params()) : Map.of();
+  }
+
+  /**
+   * Performs a step. If the system refuses its choices, it may still reach the trace's state without them, as it would
+   * in a trace that records none.
+   */
+  Optional<Mismatch> perform(TraceState step, StepCheck check) {
+    Optional<Mismatch> found = check.perform(step.action(), request(step), step.vars());
+    boolean refusesChoices = found.isPresent() && found.get().kind() == Kind.REFUSED && !sent(step).isEmpty();
+    return refusesChoices && succeedsWithoutChoices(step, check) ? Optional.empty() : found;
+  }
+
+  private boolean succeedsWithoutChoices(TraceState step, StepCheck check) {
+    Map<String, Value> observed = UnobservedVariables.omittedFrom(step, factory);
+    return check.take(step.action(), requestWithoutChoices(step), step.vars(), observed).isEmpty()
+        && check.compareReturned(step).isEmpty();
+  }
+
+  /**
+   * Returns the mismatch, with a note on the choices that were sent.
+   *
+   * @param previous empty in the first state
+   * @throws OtherResultException if a choice that the spec leaves to the system explains the mismatch
+   */
+  Mismatch explain(Mismatch mismatch, Optional<TraceState> previous, TraceState step) {
+    if ((mismatch.kind() == Kind.STATE_DIFFERS || mismatch.kind() == Kind.RETURN_DIFFERS)
+        && mismatch.details().violations().isEmpty()) {
+      throwIfAlternative(mismatch, step);
+      if (previous.isPresent() && mayChooseParameter(previous.get(), step)) {
+        throw OtherResultException.of(step, mismatch, "The implementation chooses "
+            + String.join(", ", new TreeSet<>(system.chosenParameters(step.action())))
+            + " itself, and the trace does not tell where other values lead");
+      }
+    }
+    return previous.isEmpty() || sent(step).isEmpty() ? mismatch : mismatch.withNote("With its choices, the step is "
+        + TraceState.step(step.action(), NondeterministicParams.withChoices(step.params(), sent(step))) + ".");
+  }
+
+  /** Throws if the state that the system has reached is one of the alternatives of the trace's state. */
+  private void throwIfAlternative(Mismatch mismatch, TraceState step) {
+    if (mismatch.kind() != Kind.STATE_DIFFERS) {
+      return;
+    }
+    Map<String, Value> observed = UnobservedVariables.omittedFrom(step, factory);
+    Map<String, Value> actual = new HashMap<>(observed);
+    mismatch.details().differences().forEach(each -> actual.put(each.variable(), each.actual()));
+    for (Map<String, Value> alternative : NondeterministicParams.alternatives(step.params())) {
+      Map<String, Value> allowed = new HashMap<>(observed);
+      allowed.putAll(StatePaths.without(alternative, StatePaths.ignoredIn(header)));
+      allowed.keySet().retainAll(observed.keySet());
+      if (allowed.equals(actual)) {
+        throw OtherResultException.of(step, mismatch, "The spec allows both");
+      }
+      allowed.replaceAll(
+          (name, value) -> alternative.get(name) instanceof Value.Unserializable ? actual.get(name) : value);
+      if (allowed.equals(actual)) {
+        throw OtherResultException.of(step, mismatch,
+            "The spec allows too many results for the trace to tell whether this is one");
+      }
+    }
+  }
+
+  /** Returns whether the spec may allow the system to choose other parameters than the step has. */
+  private boolean mayChooseParameter(TraceState from, TraceState step) {
+    ActionInstance asked = ActionInstance.asked(system, step.action(), step.params());
+    return NondeterministicParams.isCovering(header) && !asked.params().equals(step.params())
+        && from.enabled().map(steps -> steps.stream().filter(other -> !other.equals(step.step()))
+            .map(ListedStep::parse).anyMatch(ListedStep.parse(asked.step())::isPartOf)).orElse(true);
+  }
+}
