@@ -19,7 +19,7 @@ import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.tlc.TransitionListener;
-import dev.rollcall.conformance.trace.NondeterministicParams;
+import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -62,8 +62,8 @@ public final class CoveringTraces implements TransitionListener {
   private final Map<Integer, String> names = new ConcurrentHashMap<>();
   private final Map<Long, List<String>> enabled = new ConcurrentHashMap<>();
   private final Map<Long, StateHandle> initial = new ConcurrentSkipListMap<>();
-  /** The parameters of the edges that have choices or alternatives. */
-  private final Map<Edge, Map<String, Value>> nondeterministic = new ConcurrentHashMap<>();
+  /** Has only the edges with choices or alternatives. */
+  private final Map<Edge, Nondeterminism> nondeterministic = new ConcurrentHashMap<>();
   private final Set<String> stuttering = ConcurrentHashMap.newKeySet();
   private volatile boolean lacksStates;
 
@@ -124,8 +124,9 @@ public final class CoveringTraces implements TransitionListener {
           states.put(step.to().fingerprint(), step.to());
         }
         builder.edge(state.fingerprint(), step.to().fingerprint(), name);
-        if (results.get(name).params(state, step.label(), step.to()) instanceof NondeterministicParams params) {
-          nondeterministic.put(new Edge(state.fingerprint(), name, step.to().fingerprint()), params);
+        Nondeterminism open = results.get(name).ofStep(state, step.label(), step.to());
+        if (!open.equals(Nondeterminism.NONE)) {
+          nondeterministic.put(new Edge(state.fingerprint(), name, step.to().fingerprint()), open);
         }
       }
     }
@@ -172,15 +173,15 @@ public final class CoveringTraces implements TransitionListener {
       Predicate<Long> listsEnabled) {
     List<TraceState> steps = new ArrayList<>();
     long start = graph.key(walk.start());
-    steps.add(state(0, TraceState.INIT, starts.params(states.get(start)), start, listsEnabled));
+    steps.add(starts.ofInitial(states.get(start)).recordedIn(state(0, TraceState.INIT, Map.of(), start, listsEnabled)));
     for (int step = 0; step < walk.length(); step++) {
       int edge = walk.edge(step);
       ActionLabel label = labels.get(graph.label(edge));
       Edge taken = new Edge(graph.key(graph.source(edge)), graph.label(edge), graph.key(graph.target(edge)));
-      Map<String, Value> params = nondeterministic.getOrDefault(taken, label.params());
-      steps.add(state(step + 1, label.action(), params, taken.target, listsEnabled));
+      TraceState reached = state(step + 1, label.action(), label.params(), taken.target, listsEnabled);
+      steps.add(nondeterministic.getOrDefault(taken, Nondeterminism.NONE).recordedIn(reached));
     }
-    return new Trace(NondeterministicParams.covering(header), steps);
+    return new Trace(Nondeterminism.covering(header), steps);
   }
 
   private TraceState state(

@@ -5,8 +5,8 @@ import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.StepResults;
+import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.TraceState;
-import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,21 +28,21 @@ public record FollowedSteps(List<TraceState> states, String forbidden, List<Fals
     List<TraceState> states = new ArrayList<>();
     List<StateHandle> reached = spec.initialStates();
     Optional<ActionLabel> taken = Optional.empty();
-    Map<String, Value> params = Map.of();
+    Nondeterminism open = Nondeterminism.NONE;
     for (String step : steps) {
       if (reached.stream().map(StateHandle::values).distinct().count() != 1) {
         return Optional.empty();
       }
       StateHandle state = reached.get(0);
-      states.add(new TraceState(states.size(), taken.map(ActionLabel::action).orElse(TraceState.INIT),
-          params, state.values()).withEnabled(enabledSteps(spec, state)));
+      states.add(open.recordedIn(new TraceState(states.size(), taken.map(ActionLabel::action).orElse(TraceState.INIT),
+          taken.map(ActionLabel::params).orElse(Map.of()), state.values())).withEnabled(enabledSteps(spec, state)));
       taken = spec.actions(state).stream().filter(label -> label.step().equals(step)).findFirst();
       reached = taken.map(label -> spec.successors(state, label)).orElse(List.of());
       if (reached.isEmpty()) {
         return Optional.of(
             new FollowedSteps(states, step, taken.map(label -> spec.falseConjuncts(state, label)).orElse(List.of())));
       }
-      params = new StepResults(reached).params(state, taken.orElseThrow(), reached.get(0));
+      open = new StepResults(reached).ofStep(state, taken.orElseThrow(), reached.get(0));
     }
     return Optional.empty();
   }

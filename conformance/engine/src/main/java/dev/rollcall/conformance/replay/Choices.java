@@ -2,6 +2,7 @@ package dev.rollcall.conformance.replay;
 
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.NondeterministicParams;
 import dev.rollcall.conformance.trace.Picks;
 import dev.rollcall.conformance.trace.StatePaths;
@@ -9,6 +10,8 @@ import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -31,7 +34,7 @@ public final class Choices {
   /** Returns the parameters that exploration would send for a step, with its choices if the system takes them. */
   public Map<String, Value> request(TraceState step) {
     Map<String, Value> asked = requestWithoutChoices(step);
-    return sent(step).isEmpty() ? asked : NondeterministicParams.withChoices(asked, sent(step));
+    return sent(step).isEmpty() ? asked : NondeterministicParams.of(withChoices(asked, step), sent(step), List.of());
   }
 
   /** Returns the parameters of a step, except those that the system chooses itself. */
@@ -41,7 +44,13 @@ public final class Choices {
   }
 
   private Map<String, Value> sent(TraceState step) {
-    return factory.takesChoices() ? NondeterministicParams.choices(step.params()) : Map.of();
+    return factory.takesChoices() ? Nondeterminism.of(step).choices() : Map.of();
+  }
+
+  private Map<String, Value> withChoices(Map<String, Value> params, TraceState step) {
+    Map<String, Value> all = new LinkedHashMap<>(params);
+    all.putAll(sent(step));
+    return all;
   }
 
   /**
@@ -77,7 +86,7 @@ public final class Choices {
       }
     }
     return previous.isEmpty() || sent(step).isEmpty() ? mismatch : mismatch.withNote("With its choices, the step is "
-        + TraceState.step(step.action(), NondeterministicParams.withChoices(step.params(), sent(step))) + ".");
+        + TraceState.step(step.action(), withChoices(step.params(), step)) + ".");
   }
 
   /** Throws if the state that the system has reached is one of the alternatives of the trace's state. */
@@ -88,7 +97,7 @@ public final class Choices {
     Map<String, Value> observed = UnobservedVariables.omittedFrom(step, factory);
     Map<String, Value> actual = new HashMap<>(observed);
     mismatch.details().differences().forEach(each -> actual.put(each.variable(), each.actual()));
-    for (Map<String, Value> alternative : NondeterministicParams.alternatives(step.params())) {
+    for (Map<String, Value> alternative : Nondeterminism.of(step).alternatives()) {
       Map<String, Value> allowed = new HashMap<>(observed);
       allowed.putAll(StatePaths.without(alternative, StatePaths.ignoredIn(header)));
       allowed.keySet().retainAll(observed.keySet());
@@ -107,7 +116,7 @@ public final class Choices {
   /** Returns whether the spec may allow the system to choose other parameters than the step has. */
   private boolean mayChooseParameter(TraceState from, TraceState step) {
     ActionInstance asked = ActionInstance.asked(system, step.action(), step.params());
-    return NondeterministicParams.isCovering(header) && !asked.params().equals(step.params())
+    return Nondeterminism.isCovering(header) && !asked.params().equals(step.params())
         && from.enabled().map(steps -> steps.stream().filter(other -> !other.equals(step.step()))
             .map(ListedStep::parse).anyMatch(ListedStep.parse(asked.step())::isPartOf)).orElse(true);
   }

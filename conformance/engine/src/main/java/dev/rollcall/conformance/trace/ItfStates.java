@@ -191,7 +191,7 @@ final class ItfStates {
         in.next();
         choices = in.fields();
       } else if (key.equals("alternatives") && token == JsonToken.START_ARRAY) {
-        alternatives = NondeterministicParams.read(in.value());
+        alternatives = Nondeterminism.read(in.value());
       } else {
         in.skip();
       }

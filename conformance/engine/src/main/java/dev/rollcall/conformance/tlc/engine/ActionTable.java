@@ -9,6 +9,7 @@ import dev.rollcall.conformance.tlc.StepResults;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Leaf;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Part;
+import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import java.util.ArrayList;
@@ -190,18 +191,18 @@ public final class ActionTable {
     }
   }
 
-  /** Returns the parameters with which a trace records a step, given the successors of {@code from}. */
-  Map<String, Value> exported(TLCState from, ActionLabel label, TLCState to, List<Successor> successors) {
+  /** Returns the choices and alternatives of a step, given the successors of {@code from}. */
+  Nondeterminism nondeterminism(TLCState from, ActionLabel label, TLCState to, List<Successor> successors) {
     TlcStateHandle source = new TlcStateHandle(from, null, tool, this);
     List<StateHandle> results = successors.stream().filter(next -> next.action.label().equals(label))
         .<StateHandle>map(next -> source.successor(next.state)).toList();
-    return new StepResults(results).params(source, label, source.successor(to));
+    return new StepResults(results).ofStep(source, label, source.successor(to));
   }
 
-  /** Returns a function from each initial state to the parameters with which a trace records it. */
-  Function<TLCState, Map<String, Value>> exported(Stream<TLCState> initial) {
+  /** Returns a function from each initial state to its alternatives. */
+  Function<TLCState, Nondeterminism> nondeterminism(Stream<TLCState> initial) {
     Function<TLCState, StateHandle> handle = state -> new TlcStateHandle(state, null, tool, this);
-    return handle.andThen(new StepResults(initial.map(handle).toList())::params);
+    return handle.andThen(new StepResults(initial.map(handle).toList())::ofInitial);
   }
 
   /** Returns the steps enabled in a state, formatted by {@link ActionLabel#step}. */

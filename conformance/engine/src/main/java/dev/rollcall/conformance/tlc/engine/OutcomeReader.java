@@ -11,6 +11,7 @@ import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.engine.PropertyChecker.CheckFailure;
 import dev.rollcall.conformance.tlc.engine.Recorder.Message;
+import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.nio.file.Path;
@@ -331,16 +332,17 @@ public final class OutcomeReader {
         // No action is found for a change that TLC cannot repeat, such as a random choice.
         String unlabelled =
             i == 0 ? TraceState.INIT : values.equals(steps.get(i - 1).vars()) ? "Stuttering" : TraceState.NO_ACTION;
-        Map<String, Value> params = i == 0 ? initialParams(states.get(0))
-            : label.isEmpty() ? Map.of() : params(states.get(i - 1), label.get(), states.get(i));
-        TraceState step = new TraceState(i, label.map(ActionLabel::action).orElse(unlabelled), params, values);
+        Nondeterminism open = i == 0 ? ofInitial(states.get(0))
+            : label.isEmpty() ? Nondeterminism.NONE : ofStep(states.get(i - 1), label.get(), states.get(i));
+        TraceState step = open.recordedIn(new TraceState(i, label.map(ActionLabel::action).orElse(unlabelled),
+            label.map(ActionLabel::params).orElse(Map.of()), values));
         steps.add(enabled(states.get(i)).map(step::withEnabled).orElse(step));
       }
       return steps;
     }
 
     /** Omits the alternatives if there are too many initial states, or their evaluation fails. */
-    private Map<String, Value> initialParams(TLCState first) {
+    private Nondeterminism ofInitial(TLCState first) {
       List<TLCState> initial = new ArrayList<>();
       try {
         tool.getInitStates(new IStateFunctor() {
@@ -353,18 +355,18 @@ public final class OutcomeReader {
             return this;
           }
         });
-        return actions.exported(initial.stream()).apply(first);
+        return actions.nondeterminism(initial.stream()).apply(first);
       } catch (RuntimeException | StackOverflowError e) {
-        return Map.of();
+        return Nondeterminism.NONE;
       }
     }
 
     /** Omits the choices and alternatives if their evaluation fails, as it can in the trace of a spec error. */
-    private Map<String, Value> params(TLCState from, ActionLabel label, TLCState to) {
+    private Nondeterminism ofStep(TLCState from, ActionLabel label, TLCState to) {
       try {
-        return actions.exported(from, label, to, actions.evaluableSuccessors(from));
+        return actions.nondeterminism(from, label, to, actions.evaluableSuccessors(from));
       } catch (RuntimeException | StackOverflowError e) {
-        return label.params();
+        return Nondeterminism.NONE;
       }
     }
 

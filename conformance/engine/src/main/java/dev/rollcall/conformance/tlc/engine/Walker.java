@@ -12,6 +12,7 @@ import dev.rollcall.conformance.tlc.WalkOptions;
 import dev.rollcall.conformance.tlc.WalkResult;
 import dev.rollcall.conformance.tlc.engine.ActionTable.Successor;
 import dev.rollcall.conformance.tlc.engine.PropertyChecker.CheckFailure;
+import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.nio.file.Path;
@@ -73,11 +74,11 @@ final class Walker {
       });
       SplittableRandom random = new SplittableRandom(options.seed());
       StateVec initial = tool.getInitStates();
-      Function<TLCState, Map<String, Value>> initialParams =
-          actions.exported(IntStream.range(0, initial.size()).mapToObj(initial::elementAt));
+      Function<TLCState, Nondeterminism> starts =
+          actions.nondeterminism(IntStream.range(0, initial.size()).mapToObj(initial::elementAt));
       for (int i = 0; i < options.count() && initial.size() > 0; i++) {
         // Give each trace its own random generator, so that the lengths of earlier traces do not affect it.
-        traces.add(trace(initial, initialParams, random.split()));
+        traces.add(trace(initial, starts, random.split()));
       }
       // A walk may start outside the constraints, but each of its steps ends within them.
       if (traces.stream().allMatch(trace -> trace.size() == 1)
@@ -92,13 +93,13 @@ final class Walker {
     return new WalkResult(actions.describe(spec, run), outcome, List.copyOf(traces));
   }
 
-  private List<TraceState> trace(StateVec initial, Function<TLCState, Map<String, Value>> initialParams,
+  private List<TraceState> trace(StateVec initial, Function<TLCState, Nondeterminism> starts,
       SplittableRandom random) {
     TLCState state = initial.elementAt(random.nextInt(initial.size()));
     List<TraceState> steps = new ArrayList<>();
     PropertyChecker properties = new PropertyChecker(tool);
     try {
-      add(steps, TraceState.INIT, initialParams.apply(state), state);
+      add(steps, TraceState.INIT, Map.of(), starts.apply(state), state);
       properties.checkState(state, state);
       for (int i = 0; i < options.length(); i++) {
         checkLimits();
@@ -112,7 +113,8 @@ final class Walker {
         }
         Successor move = choose(moves, random);
         ActionLabel label = move.action().label();
-        add(steps, label.action(), actions.exported(state, label, move.state(), successors), move.state());
+        add(steps, label.action(), label.params(), actions.nondeterminism(state, label, move.state(), successors),
+            move.state());
         properties.checkState(state, move.state());
         properties.checkStep(state, move.state());
         state = move.state();
@@ -129,8 +131,9 @@ final class Walker {
   }
 
   /** Adds the state before it evaluates its steps, so that the trace of a failure in one of them ends in it. */
-  private void add(List<TraceState> steps, String action, Map<String, Value> params, TLCState state) {
-    TraceState added = new TraceState(steps.size(), action, params, ValueConverter.state(state));
+  private void add(List<TraceState> steps, String action, Map<String, Value> params, Nondeterminism open,
+      TLCState state) {
+    TraceState added = open.recordedIn(new TraceState(steps.size(), action, params, ValueConverter.state(state)));
     steps.add(added);
     steps.set(added.index(), added.withEnabled(actions.enabled(state)));
   }

@@ -16,6 +16,7 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.tlc.TransitionListener;
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
@@ -204,9 +205,11 @@ public final class TraceRegression {
         }
         // The edit may have changed the choices and alternatives of the committed step.
         StepResults results = new StepResults(candidates);
-        Map<String, Value> params = from.isEmpty() ? results.params(reached.get())
-            : results.params(from.get(), alike.get(0).label(), reached.get());
-        TraceState state = new TraceState(followed.size(), old.action(), params, reached.get().values());
+        Nondeterminism open = from.isEmpty() ? results.ofInitial(reached.get())
+            : results.ofStep(from.get(), alike.get(0).label(), reached.get());
+        Map<String, Value> params = from.isEmpty() ? Map.of() : alike.get(0).label().params();
+        TraceState state =
+            open.recordedIn(new TraceState(followed.size(), old.action(), params, reached.get().values()));
         from = reached;
         exits = stepsByState.get(reached.get().fingerprint());
         if (exits == null) {

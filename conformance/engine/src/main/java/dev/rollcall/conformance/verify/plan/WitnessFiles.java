@@ -5,7 +5,7 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
-import dev.rollcall.conformance.trace.NondeterministicParams;
+import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
@@ -80,8 +80,8 @@ public final class WitnessFiles {
 
   /** Returns whether these lines are the file of a trace. A file without choices and alternatives stays current. */
   public static boolean records(List<String> lines, Manifest.Witness witness, Trace trace) {
-    return Stream.of(trace, NondeterministicParams.omittedFrom(trace))
-        .anyMatch(form -> text(witness, form).lines().toList().equals(lines));
+    Trace plain = new Trace(trace.header(), trace.states().stream().map(Nondeterminism.NONE::recordedIn).toList());
+    return Stream.of(trace, plain).anyMatch(form -> text(witness, form).lines().toList().equals(lines));
   }
 
   /** Returns the trace files in the directory that belong to none of the witnesses. */
