@@ -5,6 +5,7 @@ import dev.rollcall.conformance.replay.StepCheck.Mismatch;
 import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.NondeterministicParams;
 import dev.rollcall.conformance.trace.Picks;
+import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.StatePaths;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
@@ -70,47 +71,52 @@ public final class Choices {
   }
 
   /**
-   * Returns the mismatch, with a note on the choices that were sent.
+   * Returns the mismatch, with notes on the results that the trace omits and on the choices that were sent.
    *
    * @param previous empty in the first state
    * @throws OtherResultException if a choice that the spec leaves to the system explains the mismatch
    */
   Mismatch explain(Mismatch mismatch, Optional<TraceState> previous, TraceState step) {
+    Mismatch noted = mismatch;
     if ((mismatch.kind() == Kind.STATE_DIFFERS || mismatch.kind() == Kind.RETURN_DIFFERS)
         && mismatch.details().violations().isEmpty()) {
-      throwIfAlternative(mismatch, step);
-      if (previous.isPresent() && mayChooseParameter(previous.get(), step)) {
+      Optional<Map<String, Value>> alternative = alternativeTaken(mismatch, step);
+      if (alternative.isPresent() && alternative.get().values().stream().noneMatch(Choices::isUnlisted)) {
+        throw OtherResultException.of(step, mismatch, "The spec allows both");
+      } else if (previous.isPresent() && mayChooseParameter(previous.get(), step)) {
         throw OtherResultException.of(step, mismatch, "The implementation chooses "
             + String.join(", ", new TreeSet<>(system.chosenParameters(step.action())))
             + " itself, and the trace does not tell where other values lead");
+      } else if (alternative.isPresent()) {
+        noted = mismatch.withNote("The spec allows too many results here for the trace to list them, so this may be"
+            + " one of them. To decide, use " + Remedy.of("explore or verify", "Conformance.check") + ".");
       }
     }
-    return previous.isEmpty() || sent(step).isEmpty() ? mismatch : mismatch.withNote("With its choices, the step is "
-        + TraceState.step(step.action(), withChoices(step.params(), step)) + ".");
+    return previous.isEmpty() || sent(step).isEmpty() ? noted : noted.withNote(
+        "With its choices, the step is " + TraceState.step(step.action(), withChoices(step.params(), step)) + ".");
   }
 
-  /** Throws if the state that the system has reached is one of the alternatives of the trace's state. */
-  private void throwIfAlternative(Mismatch mismatch, TraceState step) {
+  /** Returns the step's alternative that matches the system's variables. An unlisted value matches any value. */
+  private Optional<Map<String, Value>> alternativeTaken(Mismatch mismatch, TraceState step) {
     if (mismatch.kind() != Kind.STATE_DIFFERS) {
-      return;
+      return Optional.empty();
     }
     Map<String, Value> observed = UnobservedVariables.omittedFrom(step, factory);
     Map<String, Value> actual = new HashMap<>(observed);
     mismatch.details().differences().forEach(each -> actual.put(each.variable(), each.actual()));
     for (Map<String, Value> alternative : Nondeterminism.of(step).alternatives()) {
       Map<String, Value> allowed = new HashMap<>(observed);
-      allowed.putAll(StatePaths.without(alternative, StatePaths.ignoredIn(header)));
-      allowed.keySet().retainAll(observed.keySet());
+      StatePaths.without(alternative, StatePaths.ignoredIn(header))
+          .forEach((name, value) -> allowed.replace(name, isUnlisted(value) ? actual.get(name) : value));
       if (allowed.equals(actual)) {
-        throw OtherResultException.of(step, mismatch, "The spec allows both");
-      }
-      allowed.replaceAll(
-          (name, value) -> alternative.get(name) instanceof Value.Unserializable ? actual.get(name) : value);
-      if (allowed.equals(actual)) {
-        throw OtherResultException.of(step, mismatch,
-            "The spec allows too many results for the trace to tell whether this is one");
+        return Optional.of(alternative);
       }
     }
+    return Optional.empty();
+  }
+
+  private static boolean isUnlisted(Value value) {
+    return value instanceof Value.Unserializable;
   }
 
   /** Returns whether the spec may allow the system to choose other parameters than the step has. */

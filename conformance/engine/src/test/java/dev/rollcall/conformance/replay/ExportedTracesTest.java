@@ -278,12 +278,28 @@ class ExportedTracesTest {
   }
 
   @Test
-  void a_step_with_many_results_does_not_list_them() throws Exception {
+  void another_result_diverges_with_a_note_if_the_step_has_too_many_to_list() throws Exception {
     TlcRun run = model("x = \"\" /\\ x' \\in {\"a\"} \\cup {ToString(i) : i \\in 1..20}");
     List<TraceSource> traces = covering(run);
 
-    assertUnfinished(picker(wanted -> "a"), traces, "too many results");
+    assertDivergesWithNote(picker(wanted -> "a"), traces);
+    assertDivergesWithNote(picker(wanted -> "z"), traces);
     assertThat(replay(picker(wanted -> wanted), traces).failures()).isEmpty();
+  }
+
+  @Test
+  void a_forbidden_start_diverges_if_there_are_too_many_initial_states_to_list() throws Exception {
+    TlcRun run = model("x \\in {ToString(i) : i \\in 1..20}", INNER, "", "");
+
+    assertDivergesWithNote(picker(wanted -> wanted), covering(run));
+  }
+
+  private static void assertDivergesWithNote(SystemUnderTest.Factory factory, List<TraceSource> traces)
+      throws IOException, InterruptedException {
+    assertThat(replay(factory, traces).failures()).isNotEmpty().allSatisfy(failure -> {
+      assertThat(failure.diverged().kind()).isEqualTo(Kind.STATE_DIFFERS);
+      assertThat(failure.diverged().details().note()).contains("too many results", "To decide, use ");
+    });
   }
 
   @Test
