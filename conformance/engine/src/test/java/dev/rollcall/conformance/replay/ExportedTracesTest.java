@@ -245,6 +245,26 @@ class ExportedTracesTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_replay_restarts_a_process_once_for_a_choice_and_not_for_each_value(boolean knowsModel) throws Exception {
+    TlcRun run = model("x # \"aaa\" /\\ \\E k \\in {x \\o \"a\"} : x' = k");
+    List<TraceSource> traces = covering(run);
+    Path crashes = directory.resolve("crashes");
+    String script = """
+        while read -r r; do a=; case $r$x in
+          *'"k":'*) echo >>"$0"; exit 1 ;; *'"reset"'*|*'"Drop"'*a) x= ;;
+          *'"Pick"'*aaa|*'"Drop"'*) a='"refused":"no",' ;; *'"Pick"'*) x=${x}a ;;
+        esac; echo "{$a\\"state\\":{\\"x\\":\\"$x\\"}}"; done
+        """;
+    try (ChildProcess child = ChildProcess.factory(List.of("sh", "-c", script, crashes.toString()),
+        ChildProcess.Options.forTraces(traces, header -> Optional.of(run).filter(any -> knowsModel)))) {
+      assertThat(replay(child, traces).failures()).isEmpty();
+    }
+
+    assertThat(Files.readAllLines(crashes)).hasSize(1);
+  }
+
   @Test
   void a_process_that_refuses_unknown_parameters_replays_the_steps_that_it_takes_without_choices() throws Exception {
     String strict = "if [ -z \"$k\" ]; then x=a; else a='\"refused\":\"unknown parameter\",'; fi";
