@@ -124,9 +124,13 @@ public final class CoveringTraces implements TransitionListener {
           states.put(step.to().fingerprint(), step.to());
         }
         builder.edge(state.fingerprint(), step.to().fingerprint(), name);
-        Nondeterminism open = results.get(name).ofStep(state, step.label(), step.to());
-        if (!open.equals(Nondeterminism.NONE)) {
-          nondeterministic.put(new Edge(state.fingerprint(), name, step.to().fingerprint()), open);
+        Edge edge = new Edge(state.fingerprint(), name, step.to().fingerprint());
+        // TLC reports an edge once for each choice that leads along it.
+        if (!nondeterministic.containsKey(edge)) {
+          Nondeterminism open = results.get(name).ofStep(state, step.label(), step.to());
+          if (!open.equals(Nondeterminism.NONE)) {
+            nondeterministic.put(edge, open);
+          }
         }
       }
     }

@@ -7,17 +7,14 @@ import dev.rollcall.conformance.tlc.engine.ActionSplitter.Membership;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Offer;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Part;
 import dev.rollcall.conformance.tlc.engine.GuardReader.Scoped;
-import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -31,14 +28,10 @@ import tla2sany.semantic.SymbolNode;
 import tla2sany.st.Location;
 import tlc2.tool.Action;
 import tlc2.tool.BuiltInOPs;
-import tlc2.tool.EvalControl;
-import tlc2.tool.IContextEnumerator;
 import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
-import tlc2.value.IValue;
-import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
 
 /**
@@ -108,51 +101,8 @@ final class OfferedSteps {
         .noneMatch(param -> action.con.lookup(param) instanceof LazyValue);
   }
 
-  /**
-   * Extends the bindings in {@code known} with each combination of values that satisfies a formula's existential
-   * quantifiers. If two variables share a name, the first binding is kept. Both states of the transition are given, so
-   * a quantifier's set may use primed variables.
-   *
-   * @param to the next state, or {@link TLCState#Empty} to list all combinations regardless of guards and assignments
-   */
-  Stream<Map<String, Value>> choices(Scoped at, Map<String, Value> known, TLCState from, TLCState to, int depth) {
-    boolean isOffer = to == TLCState.Empty;
-    List<Map<String, Value>> ways = List.of();
-    try {
-      Scoped inner = reader.unwrapped(at, from);
-      Predicate<SemanticNode> holds =
-          formula -> ((BoolValue) tool.eval(formula, inner.names(), from, to, EvalControl.Clear)).val;
-      BiFunction<SemanticNode, Map<String, Value>, Stream<Map<String, Value>>> part =
-          (formula, before) -> choices(new Scoped(formula, inner.names()), before, from, to, depth + 1);
-      OpApplNode use = (OpApplNode) inner.formula();
-      // Do not descend into a guard, because its quantifiers do not affect the next state. Also limit the depth when
-      // guards are ignored, because a recursive definition then has no base case.
-      boolean isLeaf = (isOffer && depth > 2 * MAX_DEPTH)
-          || (!GuardReader.isConjunction(use) && ActionSplitter.isStateLevel(use));
-      SemanticNode[] args = isLeaf ? new SemanticNode[0] : use.getArgs();
-      ways = (switch (isLeaf ? 0 : BuiltInOPs.getOpCode(use.getOperator().getName())) {
-        case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> Arrays.stream(args).reduce(Stream.of(known),
-            (before, arg) -> before.flatMap(way -> part.apply(arg, way)).distinct(), Stream::concat);
-        case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> Arrays.stream(args).flatMap(a -> part.apply(a, known));
-        case ToolGlobals.OPCODE_ite -> part.apply(args[holds.test(args[0]) ? 1 : 2], known);
-        case ToolGlobals.OPCODE_case -> Arrays.stream(args).map(arm -> ((OpApplNode) arm).getArgs())
-            .filter(arm -> arm[0] == null || holds.test(arm[0])).limit(1).flatMap(arm -> part.apply(arm[1], known));
-        case ToolGlobals.OPCODE_be -> {
-          IContextEnumerator all = tool.contexts(use, inner.names(), from, to, EvalControl.Clear);
-          yield Stream.iterate(all.nextElement(), Objects::nonNull, last -> all.nextElement()).flatMap(names -> {
-            Map<String, Value> more = new LinkedHashMap<>(known);
-            Arrays.stream(use.getBdedQuantSymbolLists()).flatMap(Arrays::stream).forEach(name -> more
-                .putIfAbsent(name.getName().toString(), ValueConverter.convert((IValue) names.lookup(name))));
-            return choices(new Scoped(args[0], names), more, from, to, depth + 1);
-          });
-        }
-        default -> Stream.of(known).filter(any -> isOffer || holds.test(inner.formula()));
-      }).toList();
-    } catch (RuntimeException e) {
-      // Treat an evaluation error as "no bindings". Such errors are expected if the formula follows a false guard,
-      // needs the next state, or describes a different successor.
-    }
-    return isOffer && ways.isEmpty() ? Stream.of(known) : ways.stream();
+  ChoiceSearch choicesFrom(TLCState state) {
+    return new ChoiceSearch(tool, reader, state);
   }
 
   /**

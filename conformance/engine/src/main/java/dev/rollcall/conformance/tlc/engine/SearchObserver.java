@@ -178,7 +178,7 @@ final class SearchObserver {
         }
         LockSupport.parkNanos(PAUSE_NANOS);
       }
-      listener.orElseThrow().onExpanded(source, steps);
+      source.sharingChoices(() -> listener.orElseThrow().onExpanded(source, steps));
       steps.stream().filter(Transition::isNew).forEach(step -> unreported.remove(step.to().fingerprint()));
     }
   }
