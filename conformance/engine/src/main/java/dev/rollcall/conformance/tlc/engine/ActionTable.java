@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpDeclNode;
@@ -135,6 +137,19 @@ public final class ActionTable {
       offered = new OfferedSteps(tool, this::label, name -> rows.containsKey(name) && !unnamed.contains(name));
     }
     return offered;
+  }
+
+  /** Implements {@link dev.rollcall.conformance.tlc.Evaluator#reboundNames}. */
+  Map<String, Set<String>> reboundNames() {
+    Map<String, Set<String>> found = new HashMap<>();
+    parts.stream().flatMap(part -> part.leaves().stream()).map(Leaf::name).filter(Objects::nonNull).distinct()
+        .forEach(action -> {
+          Set<String> formals = Stream.ofNullable(action.getParams()).flatMap(Arrays::stream)
+              .map(formal -> formal.getName().toString()).collect(Collectors.toSet());
+          found.put(nameOf(action),
+              offered().rebound(action.getBody(), formals, new HashSet<>()).collect(Collectors.toSet()));
+        });
+    return found;
   }
 
   /** Converts a TLC value, and returns this run's canonical instance of the result. */

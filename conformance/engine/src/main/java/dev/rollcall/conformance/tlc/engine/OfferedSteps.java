@@ -13,12 +13,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
@@ -110,20 +112,35 @@ final class OfferedSteps {
    * quantifiers that refer to the next state count.
    */
   boolean binds(SemanticNode node, Context names, String name, Set<SemanticNode> seen) {
-    if (node == null || !seen.add(node)) {
-      return false;
+    return seen.add(node) && (chosenBy(node).anyMatch(name::equals)
+        || parts(node, names).anyMatch(part -> binds(part, names, name, seen)));
+  }
+
+  /** Returns the names that a quantifier in the formula chooses although they are already {@code bound}. */
+  Stream<String> rebound(SemanticNode node, Set<String> bound, Set<List<?>> seen) {
+    if (!seen.add(List.of(node, bound))) {
+      return Stream.empty();
     }
-    if (node instanceof OpApplNode use && BuiltInOPs.getOpCode(use.getOperator().getName()) == ToolGlobals.OPCODE_be
-        && !ActionSplitter.isStateLevel(use) && Arrays.stream(use.getBdedQuantSymbolLists()).flatMap(Arrays::stream)
-            .anyMatch(bound -> bound.getName().toString().equals(name))) {
-      return true;
-    }
+    Set<String> inner = Stream.concat(bound.stream(), chosenBy(node)).collect(Collectors.toSet());
+    return Stream.concat(chosenBy(node).filter(bound::contains),
+        parts(node, Context.Empty).flatMap(part -> rebound(part, inner, seen)));
+  }
+
+  private static Stream<String> chosenBy(SemanticNode node) {
+    return node instanceof OpApplNode use && BuiltInOPs.getOpCode(use.getOperator().getName()) == ToolGlobals.OPCODE_be
+        && !ActionSplitter.isStateLevel(use)
+            ? Arrays.stream(use.getBdedQuantSymbolLists()).flatMap(Arrays::stream).map(name -> name.getName().toString())
+            : Stream.empty();
+  }
+
+  /** Returns the body of the definition that a formula uses, and its subformulas. */
+  private Stream<SemanticNode> parts(SemanticNode node, Context names) {
     SymbolNode used = node instanceof OpApplNode use ? use.getOperator()
         : node instanceof OpArgNode argument ? argument.getOp() : null;
-    return (used != null && tool.lookup(used, names, false) instanceof OpDefNode called
-        && binds(called.getBody(), names, name, seen))
-        || Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream)
-            .anyMatch(part -> binds(part, names, name, seen));
+    SemanticNode body =
+        used != null && tool.lookup(used, names, false) instanceof OpDefNode called ? called.getBody() : null;
+    return Stream.concat(Stream.of(body), Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream))
+        .filter(Objects::nonNull);
   }
 
   /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#guards}. */
