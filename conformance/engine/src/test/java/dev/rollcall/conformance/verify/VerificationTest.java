@@ -254,7 +254,7 @@ class VerificationTest extends DoorVerification {
       walks.add(contents(options.walksDir("Wander")));
     }
     assertThat(walks.get(0)).hasSize(3).isEqualTo(walks.get(1)).isNotEqualTo(walks.get(2));
-    assertThat(walks.get(0).values().toString()).contains("\"seed\":");
+    assertThat(walks.get(0).values().toString()).contains("\"seed\":", "\"specHash\":");
   }
 
   @Test

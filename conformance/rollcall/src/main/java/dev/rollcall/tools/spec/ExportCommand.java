@@ -9,6 +9,7 @@ import dev.rollcall.conformance.explore.graph.CoveringSuite;
 import dev.rollcall.conformance.model.CoveringTraces;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.SpecHash;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.CheckResult;
@@ -187,8 +188,9 @@ public final class ExportCommand implements Callable<Integer> {
     List<Path> files;
     try (Progress progress = Workspace.progress("write traces", 1)) {
       suite = traces.suite();
+      TlcRun model = run.apply(any -> {});
       TraceHeader header =
-          ModelSteps.notingSkipped(entry.header(result.spec()), run.apply(any -> {}), result.spec());
+          ModelSteps.notingSkipped(SpecHash.recordedIn(entry.header(result.spec()), model), model, result.spec());
       files = traces.write(suite, suite.walks(), header, directory, CoveringTraces.Enabled.ALWAYS);
       progress.done(name);
     }

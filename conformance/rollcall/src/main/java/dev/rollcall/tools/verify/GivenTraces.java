@@ -1,6 +1,10 @@
 package dev.rollcall.tools.verify;
 
+import static dev.rollcall.conformance.report.TextLayout.count;
+
+import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.DumpResolver;
+import dev.rollcall.conformance.model.SpecHash;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfLimits;
 import dev.rollcall.conformance.trace.ItfOptions;
@@ -19,10 +23,13 @@ import dev.rollcall.tools.cli.Shell;
 import dev.rollcall.tools.workspace.OwnSpec;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -106,6 +113,36 @@ final class GivenTraces {
         .map(name -> Shell.option(name.equals(options.action()) ? "--action-from" : "--ignore", name).strip())
         .collect(Collectors.joining(", ", "no trace has the variable or path of ",
             ". Give a variable, or a path as a divergence prints it, such as accounts[alice].log")));
+  }
+
+  /** Describes the traces that were exported from another version of their model. */
+  Optional<String> stale(List<TraceSource> traces) throws IOException {
+    Map<List<String>, Optional<String>> hashes = new HashMap<>();
+    List<String> stale = new ArrayList<>();
+    for (TraceSource trace : traces) {
+      try (TraceStream stream = trace.open()) {
+        TraceHeader header = stream.header();
+        String recorded = header.notes().get(SpecHash.NOTE);
+        if (recorded != null && hashes.computeIfAbsent(List.of(header.module(), header.model()), any -> hashNow(header))
+            .filter(now -> !now.equals(recorded)).isPresent()) {
+          stale.add(trace.name());
+        }
+      }
+    }
+    return stale.stream().findFirst().map(first -> "another version of " + workspace.spec() + ", or another "
+        + "configuration, produced " + stale.size() + " of " + count(traces.size(), "trace") + ", such as " + first
+        + ". Export them again: this replay does not show that the implementation follows the current specification");
+  }
+
+  /** Returns the current hash of a trace's model. Empty if that is unknown or unreadable, which a replay may ignore. */
+  private Optional<String> hashNow(TraceHeader header) {
+    try {
+      Optional<TlcRun> model = own.model(workspace.spec()).or(() -> DivergenceCause
+          .listedModel(workspace.spec(), header.model()).filter(listed -> listed.rootModule().equals(header.module())));
+      return model.isEmpty() ? Optional.empty() : Optional.of(SpecHash.of(model.get()));
+    } catch (IOException | UncheckedIOException e) {
+      return Optional.empty();
+    }
   }
 
   private void match(Path file) throws IOException {

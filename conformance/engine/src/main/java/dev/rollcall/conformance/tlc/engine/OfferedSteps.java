@@ -129,7 +129,8 @@ final class OfferedSteps {
   private static Stream<String> chosenBy(SemanticNode node) {
     return node instanceof OpApplNode use && BuiltInOPs.getOpCode(use.getOperator().getName()) == ToolGlobals.OPCODE_be
         && !ActionSplitter.isStateLevel(use)
-            ? Arrays.stream(use.getBdedQuantSymbolLists()).flatMap(Arrays::stream).map(name -> name.getName().toString())
+            ? Arrays.stream(use.getBdedQuantSymbolLists()).flatMap(Arrays::stream)
+                .map(name -> name.getName().toString())
             : Stream.empty();
   }
 

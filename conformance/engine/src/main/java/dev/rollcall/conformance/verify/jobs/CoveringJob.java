@@ -7,6 +7,7 @@ import dev.rollcall.conformance.model.CoveringTraces.Enabled;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.SpecHash;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.Replayer;
@@ -60,7 +61,7 @@ public final class CoveringJob {
     }
     progress.onPhase("selecting traces");
     CoveringSuite suite = traces.suite();
-    TraceHeader header = model.header(result.spec());
+    TraceHeader header = SpecHash.recordedIn(model.header(result.spec()), model.runIn(files.specDir()));
     List<Walk> walks = sample.isEmpty() ? suite.walks() : sample(traces, suite, header, factory);
     Path directory = files.coveringDir(model.name());
     progress.onPhase("writing traces");

@@ -11,6 +11,7 @@ import dev.rollcall.conformance.model.FollowedSteps;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.SpecHash;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.mutate.SpecMutants;
 import dev.rollcall.conformance.mutate.StoredCounterexamples;
@@ -208,7 +209,7 @@ public final class SpecJobs {
     TlcRun run = walk.runIn(files.specDir()).withMessages(messages);
     WalkResult result = Tlc.walk(run,
         new WalkOptions(seed, walk.count(), walk.length()));
-    TraceHeader header = walk.header(result.spec()).withSeed(Long.toString(seed));
+    TraceHeader header = SpecHash.recordedIn(walk.header(result.spec()), run).withSeed(Long.toString(seed));
     List<Trace> traces = result.traces().stream().map(states -> new Trace(header, states)).toList();
     TraceFiles.write(files.walksDir(walk.name()), traces);
     List<Problem> problems = result.outcome() instanceof Outcome.Passed ? List.of()

@@ -34,6 +34,7 @@ class CoveringJobTest {
     try (Stream<Path> files = Files.list(run.coveringDir("Small"))) {
       for (Path file : files.toList()) {
         new Replayer(Door.factory()).replay(TraceSource.file(file), shown);
+        assertThat(file).content().contains(small.specHash(door.directory()));
       }
     }
     assertThat(shown.counts()).containsOnlyKeys("Acquire", "Release");
