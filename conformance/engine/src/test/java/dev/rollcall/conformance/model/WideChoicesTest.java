@@ -29,14 +29,14 @@ class WideChoicesTest {
       EXTENDS Naturals, TLC
       VARIABLES x, y
       ASSUME TLCSet(1, 0)
-      S == 1..%d
+      S == 1..%s
       Count == x = 0 /\\ TLCSet(1, TLCGet(1) + 1)
       Set(v, to) == v = to
       Among(T) == \\E k \\in T : Count /\\ x' = k
       Take(T) == \\E k \\in T : x' = k
       Init == x = 0 /\\ y = 0
       Pick == %s
-      Back == x + y > 0 /\\ TLCGet(1) < 20 * %1$d /\\ x' = 0 /\\ y' = 0
+      Back == x + y > 0 /\\ TLCGet(1) < 20 * %1$s /\\ x' = 0 /\\ y' = 0
       Next == Pick \\/ Back
       ====
       """;

@@ -139,6 +139,10 @@ public final class ActionTable {
     return offered;
   }
 
+  ChoiceSearch choicesFrom(TLCState state) {
+    return new ChoiceSearch(tool, this, state);
+  }
+
   /** Implements {@link dev.rollcall.conformance.tlc.Evaluator#reboundNames}. */
   Map<String, Set<String>> reboundNames() {
     Map<String, Set<String>> found = new HashMap<>();

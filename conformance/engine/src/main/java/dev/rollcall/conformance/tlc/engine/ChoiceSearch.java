@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.engine.GuardReader.Scoped;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
@@ -32,23 +33,38 @@ import tlc2.value.impl.BoolValue;
 /**
  * Finds the values of an action's existential quantifiers that lead from one state to a given successor. Reuse it for
  * the state's other successors: it indexes large sets, so that the work does not grow with the square of their size.
- * Not thread-safe.
+ * Thread-safe.
  */
 final class ChoiceSearch {
   private static final int MAX_UNINDEXED = 16;
 
   private final FastTool tool;
-  private final GuardReader reader;
+  private final ActionTable actions;
   private final TLCState from;
+  private final Map<List<?>, List<Action>> usesByStep = new HashMap<>();
   /** TLC compares contexts by identity, so a quantifier is recognized only if those around it are reused. */
   private final Map<Scoped, Scoped> unwrapped = new HashMap<>();
   /** Empty for a quantifier whose set depends on the next state. */
   private final Map<Scoped, Optional<Bindings>> quantifiers = new HashMap<>();
 
-  ChoiceSearch(FastTool tool, GuardReader reader, TLCState from) {
+  ChoiceSearch(FastTool tool, ActionTable actions, TLCState from) {
     this.tool = tool;
-    this.reader = reader;
+    this.actions = actions;
     this.from = from;
+  }
+
+  /** Returns the parts of the next-state relation that have the step's name and parameters. */
+  synchronized List<Action> uses(ActionLabel step) {
+    if (usesByStep.isEmpty()) {
+      actions.in(from).forEach(use -> usesByStep
+          .computeIfAbsent(List.of(use.label().action(), use.label().params()), any -> new ArrayList<>())
+          .add(use.action()));
+    }
+    return usesByStep.getOrDefault(List.of(step.action(), step.params()), List.of());
+  }
+
+  synchronized List<Map<String, Value>> find(List<Action> uses, Map<String, Value> params, TLCState to) {
+    return uses.stream().flatMap(use -> choices(new Scoped(use.pred, use.con), params, to, 0)).distinct().toList();
   }
 
   /**
@@ -58,11 +74,11 @@ final class ChoiceSearch {
    *
    * @param to the next state, or {@link TLCState#Empty} to list all combinations regardless of guards and assignments
    */
-  Stream<Map<String, Value>> choices(Scoped at, Map<String, Value> known, TLCState to, int depth) {
+  private Stream<Map<String, Value>> choices(Scoped at, Map<String, Value> known, TLCState to, int depth) {
     boolean isOffer = to == TLCState.Empty;
     List<Map<String, Value>> ways = List.of();
     try {
-      Scoped inner = unwrapped.computeIfAbsent(at, any -> reader.unwrapped(at, from));
+      Scoped inner = unwrapped.computeIfAbsent(at, any -> actions.offered().reader().unwrapped(at, from));
       Predicate<SemanticNode> holds =
           formula -> ((BoolValue) tool.eval(formula, inner.names(), from, to, EvalControl.Clear)).val;
       BiFunction<SemanticNode, Map<String, Value>, Stream<Map<String, Value>>> part =

@@ -103,8 +103,8 @@ final class OfferedSteps {
         .noneMatch(param -> action.con.lookup(param) instanceof LazyValue);
   }
 
-  ChoiceSearch choicesFrom(TLCState state) {
-    return new ChoiceSearch(tool, reader, state);
+  GuardReader reader() {
+    return reader;
   }
 
   /**

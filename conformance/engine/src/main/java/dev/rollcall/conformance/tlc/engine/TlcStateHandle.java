@@ -1,13 +1,8 @@
 package dev.rollcall.conformance.tlc.engine;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toList;
-
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
-import dev.rollcall.conformance.tlc.engine.GuardReader.Scoped;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import java.util.List;
@@ -29,8 +24,8 @@ final class TlcStateHandle implements StateHandle {
   private TlcStateHandle source;
   private VariableMap values;
   private OfferedSteps.InState offered;
-  /** Shared by the calls of {@link #choices}; null outside {@link #sharingChoices}. */
-  private volatile ChoiceLookup shared;
+  /** Null outside {@link #sharingChoices}. */
+  private volatile ChoiceSearch shared;
   private long fingerprint;
   private boolean hasFingerprint;
 
@@ -109,47 +104,24 @@ final class TlcStateHandle implements StateHandle {
   @Override
   public List<Map<String, Value>> choices(ActionLabel step, Optional<StateHandle> to) {
     TLCState next = to.map(handle -> ((TlcStateHandle) handle).state).orElse(TLCState.Empty);
-    List<Map<String, Value>> found = Objects.requireNonNullElseGet(shared, ChoiceLookup::new).find(step, next);
+    Predicate<ActionLabel> isStep = each -> each.action().equals(step.action()) && each.params().equals(step.params());
+    ChoiceSearch search = Objects.requireNonNullElseGet(shared, () -> actions.choicesFrom(state));
+    // Next may use an action several times. A use whose guard is false is offered, but explains no transition.
+    Stream<Action> uses = to.isPresent() && !step.anonymous()
+        ? search.uses(step).stream()
+        : offers().offers().entrySet().stream().filter(each -> isStep.test(each.getKey()))
+            .flatMap(each -> each.getValue().stream()).map(ActionSplitter.Offer::action);
+    List<Map<String, Value>> found = search.find(uses.toList(), step.params(), next);
     return found.isEmpty() ? List.of(step.params()) : found;
   }
 
-  /** Runs a task that may ask for the choices of every transition. A retained state does not keep their caches. */
+  /** Runs a task whose calls of {@link #choices} share one search. A state that is retained does not keep it. */
   void sharingChoices(Runnable task) {
-    shared = new ChoiceLookup();
+    shared = actions.choicesFrom(state);
     try {
       task.run();
     } finally {
       shared = null;
-    }
-  }
-
-  /** Evaluates this state's actions and quantifiers once, on first use. */
-  private final class ChoiceLookup {
-    private ChoiceSearch search;
-    private Map<List<?>, List<Action>> usesByStep;
-
-    synchronized List<Map<String, Value>> find(ActionLabel step, TLCState next) {
-      if (search == null) {
-        search = actions.offered().choicesFrom(state);
-      }
-      // Next may use an action several times. A use whose guard is false is offered, but explains no transition.
-      Stream<Action> uses = next != TLCState.Empty && !step.anonymous() ? uses(step).stream()
-          : offers().offers().entrySet().stream().filter(each -> key(each.getKey()).equals(key(step)))
-              .flatMap(each -> each.getValue().stream()).map(ActionSplitter.Offer::action);
-      return uses.flatMap(use -> search.choices(new Scoped(use.pred, use.con), step.params(), next, 0)).distinct()
-          .toList();
-    }
-
-    private List<Action> uses(ActionLabel step) {
-      if (usesByStep == null) {
-        usesByStep = actions.in(state).stream()
-            .collect(groupingBy(each -> key(each.label()), mapping(ActionTable.LabelledAction::action, toList())));
-      }
-      return usesByStep.getOrDefault(key(step), List.of());
-    }
-
-    private static List<?> key(ActionLabel step) {
-      return List.of(step.action(), step.params());
     }
   }
 
