@@ -116,8 +116,8 @@ public final class ClosedExplorer implements AutoCloseable {
         ? Optional.of(new HiddenStateCheck()) : Optional.empty();
     this.pool = Executors.newFixedThreadPool(options.threads());
     for (int i = 0; i < options.threads(); i++) {
-      workers.add(
-          new ClosedWorker(model.spec(), model.start(factory), frontier, audit, options.properties(), listener));
+      ClosedSystem system = InstrumentedSystem.configured(model.start(factory), checks);
+      workers.add(new ClosedWorker(model.spec(), system, frontier, audit, options.properties(), listener));
     }
   }
 

@@ -415,7 +415,7 @@ public final class Explorer implements TransitionListener {
     TraceState start = traceOf(first);
     List<VariantCheck> variants = kills.variants().stream()
         .map(variant -> new VariantCheck(variant, variant.factory().start(header, start), kills, options)).toList();
-    ExplorableSystem system = factory.start(header, start);
+    ExplorableSystem system = InstrumentedSystem.configured(factory.start(header, start), options);
     open.add(system);
     var shared = new TransitionWorker.Shared(factory, options, frontier, audit, walks, readsGuards, this::found);
     TransitionWorker worker = new TransitionWorker(shared, system, first.values(), variants);

@@ -13,4 +13,15 @@ public interface InstrumentedSystem extends ExplorableSystem {
   Footprints footprints();
 
   OtherPaths otherPaths();
+
+  /** Lets the system run its own costly checks of a step in only a sample of the states. */
+  void sampleOwnChecks();
+
+  /** Returns the system, after asking it to {@linkplain #sampleOwnChecks sample} if the options say so. */
+  static <S extends ExplorableSystem> S configured(S system, ExploreOptions options) {
+    if (options.samples() && system instanceof InstrumentedSystem instrumented) {
+      instrumented.sampleOwnChecks();
+    }
+    return system;
+  }
 }

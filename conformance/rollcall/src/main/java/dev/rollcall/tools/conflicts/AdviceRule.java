@@ -8,9 +8,11 @@ import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.forwarding.ForwardingTransaction;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -18,13 +20,15 @@ import java.util.stream.Stream;
 /**
  * Checks that the guards and the effect of an action read no key that is only advice; see {@link KeyUse}. The models of
  * the actions lack these keys, so exploration would take only the branch in which they are absent. For the same reason,
- * a read counts even if the step is refused.
+ * a read counts even if the step is refused. Not thread-safe.
  */
 public final class AdviceRule {
   public static final String NAME = "ActionsReadNoAdvice";
 
   /** Disjoint ranges, by their first key. */
   private final NavigableMap<Bytes, KeyRange> advice = new TreeMap<>();
+  /** Caches the answer for each key, because exploration reads a few keys millions of times. */
+  private final Map<Bytes, Boolean> isAdvice = new HashMap<>();
   private final Consumer<String> onViolation;
 
   /** @param onViolation receives the explanation of each violation */
@@ -58,17 +62,22 @@ public final class AdviceRule {
   }
 
   private void check(Bytes key) {
-    Map.Entry<Bytes, KeyRange> nearest = advice.floorEntry(key);
-    if (nearest != null && nearest.getValue().contains(key) && CallSite.isCalledFrom(GuardedAction.class)) {
+    if (isAdvice.computeIfAbsent(key, any -> adviceIn(KeyRange.single(any)).isPresent()) && isInAction()) {
       report(Keys.describe(key));
     }
   }
 
   private void check(KeyRange range) {
-    Map.Entry<Bytes, KeyRange> nearest = advice.lowerEntry(range.end());
-    if (nearest != null && KeyRanges.overlap(nearest.getValue(), range) && CallSite.isCalledFrom(GuardedAction.class)) {
-      report("keys under " + Keys.describe(nearest.getKey()));
-    }
+    adviceIn(range).filter(any -> isInAction()).ifPresent(read -> report("keys under " + Keys.describe(read.begin())));
+  }
+
+  private Optional<KeyRange> adviceIn(KeyRange range) {
+    return Optional.ofNullable(advice.lowerEntry(range.end())).map(Map.Entry::getValue)
+        .filter(nearest -> KeyRanges.overlap(nearest, range));
+  }
+
+  private static boolean isInAction() {
+    return CallSite.isCalledFrom(GuardedAction.class);
   }
 
   private void report(String read) {

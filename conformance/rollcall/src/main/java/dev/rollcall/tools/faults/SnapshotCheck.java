@@ -6,7 +6,7 @@ import dev.rollcall.conformance.replay.RuleViolation;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.tools.harness.ProcessDriver;
-import dev.rollcall.tools.harness.SharedStore;
+import dev.rollcall.tools.harness.Speculation;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -14,9 +14,8 @@ import java.util.function.Supplier;
 /**
  * Checks that a step ends alike on an outdated snapshot and on current data. Not thread-safe.
  *
- * <p>Each step first runs on a snapshot that lacks the latest write. Usually that write is irrelevant to the step, or
- * makes it retry on current data, so one execution covers both cases. Only a step that commits although it has read an
- * outdated value must be repeated on current data.
+ * <p>Each step runs on current data. If it reads a value that the latest write has changed, it is repeated on a snapshot
+ * that lacks this write. Any other step would read the same values there, and so needs no second execution.
  */
 public final class SnapshotCheck {
   static final String NAME = "OutdatedReadsAreHarmless";
@@ -24,7 +23,8 @@ public final class SnapshotCheck {
   private final ExplorableSystem system;
   private final ProcessDriver driver;
 
-  private record End(StepResult result, Map<String, Value> variables, Object hiddenState) {}
+  /** @param rest the state besides the variables */
+  private record End(StepResult result, Map<String, Value> variables, Object rest) {}
 
   public SnapshotCheck(ExplorableSystem system, ProcessDriver driver) {
     this.system = system;
@@ -34,39 +34,45 @@ public final class SnapshotCheck {
   /**
    * Runs a step of the system.
    *
-   * @throws RuleViolation if the step ends differently on current data
+   * @param action the name of the step's action
+   * @throws RuleViolation if the step ends differently on the outdated snapshot
    */
-  public StepResult run(Supplier<StepResult> step) {
+  public StepResult run(String action, Supplier<StepResult> step) {
     if (driver.isUnderFault()) {
       return step.get();
     }
-    SharedStore shared = driver.cluster().shared();
+    Speculation speculation = driver.speculation();
+    speculation.reset();
     Object before = system.snapshot();
     StepResult result = step.get();
-    if (!shared.outdatedReads().isAnyCommitted()) {
+    if (!speculation.wouldDiffer()) {
       return result;
     }
-    End onCurrent = endOf(before, () -> driver.through(shared.store(), false, step));
-    // Run it on the outdated snapshot last, so that a report describes that execution.
-    End onOutdated = endOf(before, step);
+    End onCurrent = endOf(result);
+    system.restore(before);
+    End onOutdated = endOf(speculation.granting(step));
     if (!onOutdated.equals(onCurrent)) {
-      throw new RuleViolation(NAME, "the step ends differently on an outdated snapshot (current -> outdated): "
+      throw new RuleViolation(NAME, action + " ends differently on an outdated snapshot (current -> outdated): "
           + String.join("; ", differences(onCurrent, onOutdated)));
     }
     return onOutdated.result;
   }
 
-  private End endOf(Object before, Supplier<StepResult> step) {
-    system.restore(before);
-    StepResult result = step.get();
-    return new End(result, system.project(), system.hiddenState());
+  /** A refusal changes nothing, so it can be compared without the cost of a projection. */
+  private End endOf(StepResult result) {
+    return result instanceof StepResult.Refused ? new End(result, Map.of(), system.fingerprint())
+        : new End(result, system.project(), system.hiddenState());
   }
 
   private static List<String> differences(End one, End other) {
     if (!one.result.equals(other.result)) {
-      return List.of(one.result + " -> " + other.result);
+      return List.of(describe(one.result) + " -> " + describe(other.result));
     }
-    return one.variables.equals(other.variables) ? List.of(one.hiddenState + " -> " + other.hiddenState)
+    return one.variables.equals(other.variables) ? List.of(one.rest + " -> " + other.rest)
         : Difference.changes(one.variables, other.variables);
+  }
+
+  private static String describe(StepResult result) {
+    return result instanceof StepResult.Refused refused ? "refused with " + refused.reason() : "performed";
   }
 }

@@ -83,11 +83,6 @@ public final class OutdatedReads {
     }
   }
 
-  /** Returns whether a transaction of the step has committed after it read an outdated value. */
-  public boolean isAnyCommitted() {
-    return !committed.isEmpty();
-  }
-
   public List<String> keys() {
     return Stream.concat(committed.stream(), unrepeated.values().stream().flatMap(List::stream)).distinct().sorted()
         .map(Keys::describe).toList();

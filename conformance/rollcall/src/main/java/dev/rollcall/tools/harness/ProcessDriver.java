@@ -88,6 +88,7 @@ public final class ProcessDriver {
   private final LayerRule layerRule;
   private final ConflictRule conflictRule = new ConflictRule();
   private final AdviceRule adviceRule;
+  private final Speculation speculation;
   private final List<NodeContext> contexts;
 
   /** The violation of {@link #adviceRule} in the current step, or null. It is thrown when the step cannot catch it. */
@@ -124,11 +125,16 @@ public final class ProcessDriver {
     this.failing = new ScriptedStore(currentStore, transaction -> takeFault());
     this.layerRule = new LayerRule(cluster.keys());
     this.adviceRule = new AdviceRule(cluster.keys(), why -> adviceRead = new RuleViolation(AdviceRule.NAME, why));
+    this.speculation = new Speculation(cluster);
     this.contexts = IntStream.range(0, cluster.processNames().size()).mapToObj(this::context).toList();
   }
 
   public SimulatedCluster cluster() {
     return cluster;
+  }
+
+  public Speculation speculation() {
+    return speculation;
   }
 
   /** Wraps a store so that its writes are checked against the layer of the step in progress; see {@code LayerRule}. */
@@ -204,12 +210,12 @@ public final class ProcessDriver {
 
     @Override
     public Transaction begin() {
-      return reached().begin();
+      return speculation.watched(reached().begin());
     }
 
     @Override
     public Transaction begin(Duration timeout) {
-      return reached().begin(timeout);
+      return speculation.watched(reached().begin(timeout));
     }
 
     /**
@@ -222,7 +228,7 @@ public final class ProcessDriver {
         return reached().beginSpeculative(timeout);
       }
       return fault == Fault.NONE && !cluster.cut().contains(process)
-          ? cluster.shared().beginSpeculative(timeout) : Optional.empty();
+          ? speculation.begin(process, isUnderFault(), timeout) : Optional.empty();
     }
 
     /** The shared store stays open for the other processes. */

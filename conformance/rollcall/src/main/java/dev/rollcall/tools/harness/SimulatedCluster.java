@@ -281,6 +281,18 @@ public final class SimulatedCluster {
     snapshot = earlier;
   }
 
+  /**
+   * Returns whether this state is in a fixed sample, for the steps of this process. Larger models have 1 of 64 states
+   * in it. What this method reads is not recorded as an input of a step, because it must not change the outcome.
+   */
+  boolean isInSample(int process) {
+    long hash = 31L * shared.stale().size() + process;
+    for (int i = 0; i < processes.size(); i++) {
+      hash = 31 * (31 * hash + processes.get(i).heartbeat()) + clocks.get(i) + processes.get(i).view().number();
+    }
+    return names.size() == 1 || constants.clones() || (hash * 0x9E3779B97F4A7C15L) >>> 58 == 0;
+  }
+
   public void reportAccessesTo(AccessListener listener) {
     accesses = listener;
   }

@@ -108,6 +108,11 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
     return new StepPaths(this, driver, protocol, this::localState);
   }
 
+  @Override
+  public final void sampleOwnChecks() {
+    driver.speculation().sample();
+  }
+
   /** Registers the Java equivalent of a TLC state constraint. */
   protected final void constraint(String name, BooleanSupplier isSatisfied) {
     constraints.put(name, isSatisfied);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.InstrumentedSystem;
 import dev.rollcall.conformance.replay.RuleViolation;
 import dev.rollcall.conformance.replay.StepCheck.Transactional;
 import dev.rollcall.conformance.replay.StepResult;
@@ -16,17 +17,22 @@ import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.tools.harness.InterceptedStore;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.membership.TwoNodes;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests a heartbeat of n2 just after n1 has given up the primary role. It reads that record without a conflict. */
+/** Tests heartbeats of n2 after n1 has given up the primary role. They read that record without a conflict. */
 class SnapshotCheckTest {
   private static final Map<String, Value> N1 = Map.of("p", Value.of("n1"));
   private static final Map<String, Value> N2 = Map.of("p", Value.of("n2"));
@@ -42,8 +48,9 @@ class SnapshotCheckTest {
   }
 
   @Test
-  void a_step_reads_the_outdated_snapshot_in_every_state() {
+  void a_step_that_could_commit_on_an_outdated_snapshot_reads_it_also_in_states_outside_the_sample() {
     try (ExplorableSystem system = afterResignation(new MembershipFactory())) {
+      ((InstrumentedSystem) system).sampleOwnChecks();
       for (int round = 0; round < 3; round++) {
         assertThat(system.perform("SendHeartbeat", N2)).isEqualTo(StepResult.performed());
         assertThat(((Transactional) system).outdatedReads()).containsExactly("cluster/replay/primary");
@@ -56,6 +63,35 @@ class SnapshotCheckTest {
         assertThat(system.perform("NodeLeave", N1)).isEqualTo(StepResult.performed());
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 10, 10", "true, 0, 2"})
+  void a_step_that_must_retry_reads_the_outdated_snapshot_in_every_state_unless_the_system_samples(
+      boolean samples, int min, int max) {
+    AtomicInteger granted = new AtomicInteger();
+    ExplorableSystem.Factory counting = withStoreWrapper(new MembershipFactory(), store -> new ForwardingStore(store) {
+      @Override
+      public Optional<Transaction> beginSpeculative(Duration timeout) {
+        Optional<Transaction> speculative = super.beginSpeculative(timeout);
+        speculative.ifPresent(any -> granted.incrementAndGet());
+        return speculative;
+      }
+    });
+
+    try (ExplorableSystem system = afterResignation(counting)) {
+      if (samples) {
+        ((InstrumentedSystem) system).sampleOwnChecks();
+      }
+      system.perform("SendHeartbeat", N2);
+      granted.set(0);
+      // Each heartbeat reads the one before it, with a conflict.
+      for (int i = 0; i < 10; i++) {
+        system.perform("SendHeartbeat", N2);
+      }
+    }
+
+    assertThat(granted).hasValueBetween(min, max);
   }
 
   @ParameterizedTest
@@ -82,7 +118,7 @@ class SnapshotCheckTest {
         withStoreWrapper(new MembershipFactory(), store -> new InterceptedStore(store, RemovesNode::new)))) {
       isFlawed.set(true);
       assertThatThrownBy(() -> system.perform("SendHeartbeat", N2)).isInstanceOf(RuleViolation.class)
-          .hasMessageStartingWith(SnapshotCheck.NAME + ": the step ends differently on an outdated snapshot")
+          .hasMessageStartingWith(SnapshotCheck.NAME + ": SendHeartbeat ends differently on an outdated snapshot")
           .hasMessageContaining(isWrongIfVacant ? "Left -> Leaving" : "Leaving -> Left");
     }
   }

@@ -160,7 +160,7 @@ class StaleSnapshotsTest {
 
   @Test
   @Tag("slow")
-  void a_serial_execution_that_keeps_an_outdated_value_is_named_as_the_cause() {
+  void a_step_that_keeps_an_outdated_value_for_its_retry_is_named_as_the_cause() {
     Map<Attempt, Boolean> kept = new WeakHashMap<>();
     ProtocolAction standard = new NodeJoinComplete();
     List<Guard<? super Attempt>> guards = new ArrayList<>(standard.guards());
@@ -170,7 +170,7 @@ class StaleSnapshotsTest {
         new MembershipFactory(Protocol.standard().with(GuardedAction.withGuards(standard, guards)));
 
     assertThat(divergence("Quick", keepsQuorum, ExploreOptions.ALL)).contains(", after an outdated read: ",
-        "a serial execution, in which NodeJoinComplete(p = n2) may be wrong. Outdated read: ",
+        "OutdatedReadsAreHarmless: NodeJoinComplete ends differently", "performed -> refused with NO_QUORUM",
         "lacked the latest write to cluster/replay/nodes/");
   }
 

@@ -121,7 +121,7 @@ public final class LateResolutionCheck {
         alone.clear();
         alone.addAll(others);
       }
-      return StepCheck.crashed(e).map(mismatch -> mismatch.withNote(describe(fault, latest)));
+      return StepCheck.crashed(e).map(mismatch -> check.withContext(mismatch.withNote(describe(fault, latest))));
     }
   }
 
@@ -187,13 +187,9 @@ public final class LateResolutionCheck {
   /** Reruns a failing interleaving, so that the report can show the system's resulting state. */
   private Optional<Mismatch> mismatch(StoreFault fault, int step, int other, PairResult seen, PairResult expected) {
     ActionInstance meanwhile = instance(other);
-    Optional<String> outdated = outdatedReadIn(
-        fault.equals(StoreFault.UNKNOWN_COMMITTED) ? List.of(taken.get(step), meanwhile)
-            : List.of(meanwhile, taken.get(step)));
     unsettled(fault, step, List.of(other), new ArrayList<>());
     Mismatch mismatch = new Mismatch(Kind.NOT_ONE_EXECUTION, check.seen(expected.then().vars(), ""))
         .withNote(describe(fault, meanwhile));
-    mismatch = outdated.map(mismatch::withNote).orElse(mismatch);
     if (!seen.other().equals(expected.other())) {
       mismatch = mismatch.withNote(
           meanwhile.step() + " was " + seen.other() + ", but " + expected.other() + " in a serial execution");
@@ -202,20 +198,6 @@ public final class LateResolutionCheck {
     Object hiddenExpected = expected.then().hidden();
     return Optional.of(hiddenSeen.equals(hiddenExpected) ? mismatch : mismatch.withNote(
         FaultCheck.hiddenStates("serial execution", hiddenExpected, "resolved late", hiddenSeen)));
-  }
-
-  /** The expected result comes from the implementation too, so the serial execution may be the one that is wrong. */
-  private Optional<String> outdatedReadIn(List<ActionInstance> serial) {
-    system.restore(from);
-    for (ActionInstance step : serial) {
-      perform(step);
-      Optional<String> note = check.outdatedRead();
-      if (note.isPresent()) {
-        return Optional.of("The expected state is that of a serial execution, in which " + step.step()
-            + " may be wrong.\n" + note.get());
-      }
-    }
-    return Optional.empty();
   }
 
   private static String describe(StoreFault fault, ActionInstance other) {

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.explore.mutant;
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.explore.InstrumentedSystem;
 import dev.rollcall.conformance.explore.StoreFault.FaultCounts;
 import dev.rollcall.conformance.explore.Variant;
 import dev.rollcall.conformance.explore.compare.CachedEquals;
@@ -34,7 +35,7 @@ public final class VariantCheck {
 
   public VariantCheck(Variant variant, ExplorableSystem system, VariantKills kills, ExploreOptions options) {
     this.variant = variant;
-    this.system = system;
+    this.system = InstrumentedSystem.configured(system, options);
     this.check = new StepCheck(system, new CachedEquals());
     this.faults = new FaultCheck(system, check, variant.factory().actWithoutStore(), new FaultCounts());
     this.late = new LateResolutionCheck(system, check, new FaultCounts());

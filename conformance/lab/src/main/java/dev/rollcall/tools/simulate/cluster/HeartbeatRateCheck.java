@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Checks that no member floods the store with retries. After a failed read, a member sends a heartbeat to find out
@@ -47,7 +48,7 @@ public final class HeartbeatRateCheck {
     while (now.minus(times.element()).compareTo(window) > 0) {
       times.remove();
     }
-    long normal = window.dividedBy(member.settings().heartbeatInterval());
+    long normal = TimeUnit.NANOSECONDS.convert(window) / member.settings().heartbeatInterval().toNanos();
     if (times.size() > MAX_MULTIPLE * normal) {
       fleet.violated(Guarantee.RETRIES_BACK_OFF, member.node() + " has committed " + times.size() + " heartbeats since "
           + VirtualTime.seconds(times.element()) + " s. That is over " + MAX_MULTIPLE + " times the " + normal
