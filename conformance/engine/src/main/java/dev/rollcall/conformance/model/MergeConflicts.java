@@ -34,13 +34,16 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
 
   /** A text with either side of each conflict. Both versions have everything that was merged without a conflict. */
   private record Sides(String ours, String theirs) {
-    /** The common ancestor between the sides is optional. */
     private static final Pattern CONFLICT =
-        Pattern.compile("(?ms)^<{7}(?: [^\n]*)?\n(.*?)^(?:\\|{7}(?: [^\n]*)?\n.*?^)?={7}\n(.*?)^>{7}(?: [^\n]*)?\n");
+        Pattern.compile("(?ms)^<{7}(?=\\s)[^\n]*\n(.*?)^={7}\n(.*?)^>{7}(?=\\s)[^\n]*\n");
+    /** Some styles of marker add the common ancestor after the first side. */
+    private static final Pattern ANCESTOR = Pattern.compile("(?ms)^\\|{7}\\s.*");
 
     static Sides of(String text) {
       Matcher conflicts = CONFLICT.matcher(text.lines().collect(Collectors.joining("\n", "", "\n")));
-      return new Sides(conflicts.replaceAll("$1"), conflicts.replaceAll("$2"));
+      String ours =
+          conflicts.replaceAll(each -> Matcher.quoteReplacement(ANCESTOR.matcher(each.group(1)).replaceAll("")));
+      return new Sides(ours, conflicts.replaceAll("$2"));
     }
   }
 
