@@ -57,8 +57,9 @@ final class FootprintTable {
     Object before = system.snapshot();
     for (ActionInstance step : system.instances().stream().filter(each -> system.isOwn(each.action())).toList()) {
       List<Accessed> accessed = new ArrayList<>();
+      // Only on current data: an attempt on an outdated snapshot has the footprint of an earlier state.
       StepResult result = cluster.shared().intercepting(transaction -> tracking(transaction, accessed),
-          () -> system.perform(step.action(), step.params()));
+          () -> system.footprints().repeat(step));
       system.restore(before);
       if (result instanceof StepResult.Performed) {
         KeyRoles roles = new KeyRoles(cluster, cluster.nodeOf(cluster.processOf(step.params())), step);

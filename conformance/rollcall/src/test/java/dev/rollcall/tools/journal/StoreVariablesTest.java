@@ -46,6 +46,7 @@ class StoreVariablesTest {
   @Test
   void an_event_with_entries_of_a_kind_that_is_not_journaled_is_rejected() {
     JournalEvent event = event(eviction(A, Optional.empty()), eviction(B, Optional.empty()));
-    assertThatThrownBy(new EventNumbers(event, store)::check).hasMessage("no step journals evictions/a");
+    assertThatThrownBy(new EventNumbers(event, store)::check)
+        .hasMessageStartingWith("no step journals evictions/a\n");
   }
 }
