@@ -117,7 +117,8 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
       lines.add("Leave these as they are, because the conflicting text is generated:");
       conflicts.stream().filter(Conflict::isGenerated).forEach(conflict -> lines.add("  " + conflict.file));
     }
-    lines.add("Then run this, which resolves and rewrites the generated files, and lists the changed claims:");
+    lines.add((handwritten.isEmpty() ? "Run" : "Then run")
+        + " this, which resolves and rewrites the generated files, and lists the changed claims:");
     lines.add("  " + acceptCommand);
     lines.add("Finally, git add the files above and those that it rewrites.");
     return lines;

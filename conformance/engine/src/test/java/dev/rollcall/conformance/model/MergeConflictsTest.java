@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MergeConflictsTest {
   private static final String CONFLICT = "<<<<<<< HEAD\nours\n=======\ntheirs\n>>>>>>> other\n";
   private static final String FILLER = "\n1\n2\n3\n4\n";
+  private static final String DISPUTED = " (the merged branches disagree, so compare it with both)";
   private static final String TRACE = "Visit.itf.json";
 
   @TempDir
@@ -84,13 +85,14 @@ class MergeConflictsTest {
     conflict(command, accepted("A1 B1 C1 D1 E1 F1 G1"), accepted("A2 B1 C1 D2 E1 F1 G1"),
         accepted("A1 B1 C1 D3 E1 F1 G2"));
     assertThat(conflicts.resolveGenerated()).containsExactly(spec.resolve(Claims.FILE));
-    assertThat(changesTo("A1 B1 C1 D2 E1 F1 G1")).containsExactly("changed A; changed D; changed G, in Small");
-    assertThat(changesTo("A2 B1 C1 D3 E1 F1 G2")).containsExactly("changed D, in Small");
+    assertThat(changesTo("A1 B1 C1 D2 E1 F1 G1"))
+        .containsExactly("changed A; changed D" + DISPUTED + "; changed G, in Small");
+    assertThat(changesTo("A2 B1 C1 D3 E1 F1 G2")).containsExactly("changed D" + DISPUTED + ", in Small");
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      A1 B2 C1 | A1 B3 C1 | changed B
+      A1 B2 C1 | A1 B3 C1 | changed B (the merged branches disagree, so compare it with both)
       A1 B2 C1 | A1 C1    | new B
       A1 C1    | A1 B2 C1 | dropped B
       """)

@@ -129,9 +129,10 @@ final class GivenTraces {
         }
       }
     }
-    return stale.stream().findFirst().map(first -> "another version of " + workspace.spec() + ", or another "
-        + "configuration, produced " + stale.size() + " of " + count(traces.size(), "trace") + ", such as " + first
-        + ". Export them again: this replay does not show that the implementation follows the current specification");
+    return stale.stream().findFirst().map(first -> "another version of the specification in " + workspace.spec()
+        + ", or another configuration, produced " + stale.size() + " of " + count(traces.size(), "trace") + ", such as "
+        + first + ". This replay does not show that the implementation follows the current one. Export them again, or "
+        + "pass the --cfg with which they were exported");
   }
 
   /** Returns the current hash of a trace's model. Empty if that is unknown or unreadable, which a replay may ignore. */

@@ -31,7 +31,7 @@ class ChoiceNamesTest {
         *reset*) x=0 ;; *Start*0) x=1 ;; *Pass*1) x=2 ;; *perform*) a='"refused":"no",' ;;
       esac; echo "{$a\\"state\\":{\\"x\\":$x}}"; done
       """;
-  private static final String UNSENT = "the choice p inside Pass, because a parameter has the same name; rename";
+  private static final String UNSENT = "the choice p inside Pass, because a parameter has the same name (rename";
 
   @TempDir
   Path temp;

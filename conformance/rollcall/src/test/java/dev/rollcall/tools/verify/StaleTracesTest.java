@@ -57,7 +57,8 @@ class StaleTracesTest {
     edit(spec, "Next ==", "\\* The only step.\nNext ==");
     assertThat(run(spec, replay)).doesNotContain(ADVICE);
     edit(spec, "x' = 1", "x' = 2");
-    assertThat(run(spec, replay)).contains("warning: another version of " + spec, "1 of 1 trace", ADVICE);
+    assertThat(run(spec, replay)).contains("warning: another version of the specification in " + spec, "1 of 1 trace",
+        ADVICE);
     Files.delete(TraceFiles.in(temp.resolve("traces/covering-Once")).get(0));
     Files.writeString(temp.resolve("traces/earlier-release.itf.json"), """
         {"vars": ["x"], "states": [{"x": 0}, {"#meta": {"action": "Go", "params": {}}, "x": 1}]}""");
