@@ -59,7 +59,7 @@ public final class Speculation {
   Transaction watched(Transaction fresh) {
     Watch watch = next;
     next = Watch.NOTHING;
-    return watch == Watch.NOTHING ? fresh : new Watched(fresh, watch, shared.outdated());
+    return watch == Watch.NOTHING ? fresh : new Watched(fresh, watch, shared.stale());
   }
 
   private final class Watched extends ForwardingTransaction {

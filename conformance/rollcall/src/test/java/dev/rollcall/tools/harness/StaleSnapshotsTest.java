@@ -108,6 +108,21 @@ class StaleSnapshotsTest {
   }
 
   @Test
+  void a_commit_on_a_stale_snapshot_gets_a_new_versionstamp_after_a_step_with_two_commits() {
+    Bytes log = Bytes.utf8("log");
+    Consumer<Transaction> append = transaction -> transaction.setVersionstampedKey(log, Bytes.EMPTY, NEW);
+    shared.store().run(append);
+    step(append);
+
+    try (Transaction stale = speculative()) {
+      append.accept(stale);
+      stale.commit();
+    }
+
+    assertThat(shared.contents().getRange(KeyRange.prefix(log))).hasSize(3);
+  }
+
+  @Test
   void an_outdated_read_counts_until_a_retry_repeats_it() {
     try (Transaction stale = speculative()) {
       stale.get(KEPT);
