@@ -14,6 +14,9 @@ import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.tools.harness.SharedStore;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.migration.MigrationFactory;
@@ -21,9 +24,11 @@ import dev.rollcall.tools.mutants.MigrationMutants;
 import dev.rollcall.tools.mutants.ProductionMutants;
 import dev.rollcall.tools.operate.JournalSnapshot;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -37,6 +42,18 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class JournalMutantsTest {
   private enum Found { NOTHING_DONE, ACCEPTED, REJECTED }
+
+  /** Offers no outdated snapshot. A mutant may throw on one, before it has written the journal that is tested here. */
+  private static final class CurrentDataStore extends ForwardingStore {
+    CurrentDataStore(Store connection) {
+      super(connection);
+    }
+
+    @Override
+    public Optional<Transaction> beginSpeculative(Duration timeout) {
+      return Optional.empty();
+    }
+  }
 
   /** Starts the implementation, or a mutant, in the initial state of a trace. */
   private interface Start extends BiFunction<Trace, SharedStore, ExplorableSystem> {}
@@ -68,6 +85,7 @@ class JournalMutantsTest {
     Found found = Found.NOTHING_DONE;
     for (Trace trace : traces) {
       SharedStore store = SharedStore.embedded();
+      store.wrapConnections(CurrentDataStore::new);
       try (ExplorableSystem system = mutant.apply(trace, store)) {
         for (TraceState state : trace.states()) {
           if (state.index() > 0) {
