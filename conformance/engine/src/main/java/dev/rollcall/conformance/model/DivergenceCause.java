@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * The likely cause of a divergence: the false guards and the action at fault. The commands, the JUnit tests and the
  * HTML report all use this class. Immutable.
  *
- * @param guards the guards of the specification that forbid the step; empty if it is allowed, or TLC cannot tell
+ * @param guards the guards of the specification that forbid the step; empty if it is allowed, or TLC cannot tell. Also
+ *     empty if the step violates a rule, because the implementation may then have refused it correctly
  * @param action the action at fault. Empty if the step matched the spec but a property is violated, because the bug may
  *     then be in other code, such as a fence
  */
@@ -43,11 +44,13 @@ public record DivergenceCause(List<FalseConjunct> guards, Optional<String> actio
   }
 
   private static DivergenceCause of(Trace trace, String tried, String kind, Optional<TlcRun> model) {
+    if (kind.equals(ReplayResult.Kind.INVARIANT_VIOLATED.name())) {
+      return new DivergenceCause(List.of(), Optional.empty());
+    }
     TraceState last = trace.states().get(trace.steps());
     String action = tried.isEmpty() ? last.action() : tried.replaceFirst("(?s)\\(.*", "");
     return new DivergenceCause(
-        tried.isEmpty() || model.isEmpty() ? List.of() : brokenGuards(model.get(), last, tried),
-        kind.equals(ReplayResult.Kind.INVARIANT_VIOLATED.name()) ? Optional.empty() : Optional.of(action));
+        tried.isEmpty() || model.isEmpty() ? List.of() : brokenGuards(model.get(), last, tried), Optional.of(action));
   }
 
   /** Finds a model in a directory's manifest. A missing or invalid manifest must not hide the divergence. */
