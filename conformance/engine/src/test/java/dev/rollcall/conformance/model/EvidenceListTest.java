@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how the list is told from a project's own file of the same name. */
+/** Tests how the list is distinguished from a project's own file of the same name. */
 class EvidenceListTest {
   @TempDir
   private Path spec;

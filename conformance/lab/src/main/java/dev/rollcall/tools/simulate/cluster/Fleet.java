@@ -294,11 +294,13 @@ public final class Fleet {
 
   /** Returns the store for an operator's command on this node. It has no faults and no latency. */
   public Store storeOfOperator(NodeId node) {
-    return build(node).connect(transactionRules.map(rules -> rules.checked(store, node)).orElse(store));
+    return connect(build(node), store, node);
   }
 
-  Optional<MemberTransactions> transactionRules() {
-    return transactionRules;
+  /** Connects a build to a store. Only the current build must follow the rules for transactions. */
+  Store connect(MemberBuild build, Store to, NodeId node) {
+    return build.connect(
+        transactionRules.filter(any -> build.isCurrent()).map(rules -> rules.checked(to, node)).orElse(to));
   }
 
   Listener listener() {
