@@ -144,7 +144,7 @@ public final class ModelCheck {
     if (result.outcome() instanceof Outcome.Cancelled) {
       problems
           .add(describe(result.outcome()) + ": found " + count(stats.distinct(), "distinct state") + " by then, "
-              + (model.isPinned() ? "the manifest says " + model.distinct()
+              + (model.distinct() > 0 ? "the manifest says " + model.distinct()
                   : "and it is not pinned. Lower its bounds, or write an estimate as \"distinct\" in " + Pins.FILE));
     } else if (!result.passed()) {
       problems.add(describe(result.outcome()));
@@ -190,7 +190,7 @@ public final class ModelCheck {
 
   /** Returns the number of distinct states beyond which a run is cancelled, because the model may be infinite. */
   public static long maxStates(Manifest.Model model) {
-    return model.isPinned() || model.set() == ModelSet.DEEP ? 10 * model.distinct() + 50_000 : MAX_UNPINNED_STATES;
+    return model.distinct() > 0 || model.set() == ModelSet.DEEP ? 10 * model.distinct() + 50_000 : MAX_UNPINNED_STATES;
   }
 
   /** Returns a run that is cancelled about a second after it exceeds the given number of distinct states. */

@@ -13,6 +13,7 @@ import dev.rollcall.conformance.model.SpecHash;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.NoStates;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -174,7 +175,7 @@ public final class ExportCommand implements Callable<Integer> {
     CoveringTraces traces = new CoveringTraces();
     CheckResult result = BadInputException.parsed(reason -> reason,
         () -> Workspace.show("export", name, shown -> traces.explore(run.apply(shown))));
-    if (isOwn && result.outcome() instanceof Outcome.SpecError) {
+    if ((isOwn && result.outcome() instanceof Outcome.SpecError) || NoStates.isCauseOf(result.outcome())) {
       throw new BadInputException(ModelCheck.describe(result.outcome()));
     } else if (!result.passed()) {
       System.out.println("FAIL " + name + ": " + ModelCheck.describe(result.outcome()));
