@@ -27,7 +27,7 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
   /** Excludes the backups that editors and merge tools leave. */
   private static final Pattern NAME =
       Pattern.compile("(?!.*_(BACKUP|BASE|LOCAL|REMOTE)_\\d+\\.)[^.].*\\.(tla|cfgs?|mutant|json|txt|md)");
-  /** Tells a generated index of the traces from a project's own page. */
+  /** Distinguishes a generated index of the traces from a project's own page. */
   private static final String GENERATED_INDEX = "generates the traces and this page";
 
   private record Conflict(Path file, int line, boolean isGenerated) {}

@@ -61,9 +61,8 @@ public final class Replayer {
   }
 
   /**
-   * Returns a replayer that accepts {@linkplain SystemUnderTest.Factory#unobserved unobserved} variables, and assumes
-   * that they have the trace's values. That holds if the steps determine their values, or if the system makes its
-   * choices so that it reaches the trace's next state.
+   * Returns a replayer that assumes the trace's values for {@linkplain SystemUnderTest.Factory#unobserved unobserved}
+   * variables. Use it only if the steps determine those values, or if the system makes the same choices as the trace.
    */
   public Replayer assumingUnobserved() {
     return new Replayer(new Setup(setup.factory(), setup.offered(), true));
@@ -89,7 +88,7 @@ public final class Replayer {
   public ReplayResult replay(TraceStream trace, ActionCoverage coverage) {
     RefusalPass first = new RefusalPass();
     ReplayResult result = replayOnce(trace, coverage, first);
-    // One refused step may wrongly change hidden state, and the next may undo that. More passes try them one at a time.
+    // If the system has state that cannot be inspected, further passes try the disabled steps one at a time.
     return first.repeatIfNeeded(result, trace, (states, pass) -> replayOnce(states, new ActionCoverage(), pass));
   }
 }

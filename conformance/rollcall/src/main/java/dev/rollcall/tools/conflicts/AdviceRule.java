@@ -81,8 +81,8 @@ public final class AdviceRule {
   }
 
   private void report(String read) {
-    onViolation.accept("an action reads " + read + ". KeyUse lists that as advice, so no specification covers its "
-        + "effect on the step. The read is in " + new CallSite() + ". Use it only to decide whether to try the step, "
-        + "or specify the key and change its use in KeyUse.java");
+    onViolation.accept("an action reads " + read + ". Such a key is only advice on when to try a step, so no "
+        + "specification covers its effect on the result. The read is in " + new CallSite() + ". Move it out of "
+        + "the action, or specify the key and change its use in KeyUse.java");
   }
 }
