@@ -48,6 +48,16 @@ class NothingToCheckTest {
   }
 
   @Test
+  void a_corrected_model_can_be_compared_with_the_version_that_had_no_initial_state() throws IOException {
+    String body = "VARIABLE x\nInit == x \\in %s\nNext == x' = x";
+    Path earlier = Files.createDirectory(temp.resolve("earlier"));
+    Files.copy(writeModel(body.formatted("{}"), "INIT Init NEXT Next"), earlier.resolve("Empty.tla"));
+    Path corrected = writeModel(body.formatted("{1}"), "INIT Init NEXT Next");
+
+    assertThat(run(1, corrected, "diff", earlier.toString())).contains("Behaviour differs", "no initial state");
+  }
+
+  @Test
   void exploration_advises_translating_an_algorithm() throws IOException {
     Path module = writeModel("(* --algorithm Empty\nbegin Step: skip;\nend algorithm; *)", "");
 
