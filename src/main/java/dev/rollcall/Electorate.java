@@ -7,17 +7,15 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
- * The voting and quorum rules, applied to the nodes and suspicions of a cluster at one point in time. Immutable.
+ * The nodes that may vote and those that count towards a quorum, at one point in time. Immutable.
  *
  * <p>A quorum matters when the network is partitioned but all sides can still reach the store. Nodes with enough
  * failure votes (<em>doomed</em> nodes) do not count towards the quorum: the suspicions in the store show that their
  * leases have expired, so they cannot form another side of a partition. Failed nodes are excluded for the same reason.
  *
- * <p>TLA+: {@code Active}, {@code Voters}, {@code VotesNeeded}, {@code Doomed}, {@code Living}, {@code Council},
- * {@code HasQuorum}, {@code MayStay}.
+ * <p>TLA+: {@code Active}, {@code Voters}, {@code VotesNeeded}, {@code Doomed}, {@code Living}.
  *
  * @param active the nodes whose record is Active
  * @param joining the nodes whose record is Joining; they may suspect others, but do not count towards a quorum
@@ -91,33 +89,9 @@ public record Electorate(
     return suspicions.isEmpty() ? active : NodeSet.of(active.stream().filter(node -> !isDoomed(node)).toList());
   }
 
-  /**
-   * Returns the nodes of which the given node must reach a majority: the {@linkplain #living living} nodes and itself.
-   */
-  public SortedSet<NodeId> council(NodeId self) {
-    SortedSet<NodeId> living = living();
-    if (living.contains(self)) {
-      return living;
-    }
-    SortedSet<NodeId> council = new TreeSet<>(living);
-    council.add(self);
-    return NodeSet.of(council);
-  }
-
   /** Returns the number of living nodes, including itself, that a living node must reach for a quorum. */
   public int quorumSize() {
-    return majority(living());
-  }
-
-  /**
-   * Returns the number of nodes of its {@link #council}, including itself, that the given node must reach for a quorum.
-   */
-  public int quorumSize(NodeId self) {
-    return majority(council(self));
-  }
-
-  private static int majority(SortedSet<NodeId> council) {
-    return council.size() / 2 + 1;
+    return living().size() / 2 + 1;
   }
 
   /** Returns a copy without the given node, and without the suspicions by it or against it. */
@@ -131,30 +105,5 @@ public record Electorate(
       }
     });
     return new Electorate(NodeSet.of(active).without(gone), NodeSet.of(joining).without(gone), rest, votes);
-  }
-
-  /**
-   * Returns whether the given node has a quorum, that is, reaches more than half of its {@link #council}.
-   *
-   * @param reached tests whether the node reaches a peer; not called for the node itself
-   */
-  public boolean isQuorum(NodeId self, Predicate<NodeId> reached) {
-    SortedSet<NodeId> council = council(self);
-    return reached(council, self, reached) >= majority(council);
-  }
-
-  /**
-   * Returns whether the given node may remain primary, that is, reaches at least half of its {@link #council}. After an
-   * even split, neither half can elect a primary, and the half that has the primary keeps it.
-   *
-   * @param reached tests whether the node reaches a peer; not called for the node itself
-   */
-  public boolean mayStay(NodeId self, Predicate<NodeId> reached) {
-    SortedSet<NodeId> council = council(self);
-    return 2L * reached(council, self, reached) >= council.size();
-  }
-
-  private static long reached(SortedSet<NodeId> council, NodeId self, Predicate<NodeId> reached) {
-    return council.stream().filter(node -> node.equals(self) || reached.test(node)).count();
   }
 }

@@ -67,11 +67,12 @@ public enum NodeState {
   /**
    * Validates a transition from this state and returns {@code next}.
    *
-   * @throws IllegalTransitionException if the transition is not allowed
+   * @throws IllegalStateException if the transition is not allowed
    */
   public NodeState to(NodeState next) {
     if (!successors().contains(next)) {
-      throw new IllegalTransitionException(this, next);
+      throw new IllegalStateException("a node cannot go from " + specName + " to " + next.specName
+          + "; from there it can go to " + successors().stream().map(NodeState::specName).toList());
     }
     return next;
   }

@@ -32,8 +32,6 @@
  *   <dd>Fix the program.
  *   <dt>{@code AssertionError}
  *   <dd>A wait or a check of the test kit has failed.
- *   <dt>{@code IllegalTransitionException}
- *   <dd>If a member throws it, report a bug.
  * </dl>
  */
 @NullMarked

@@ -3,6 +3,7 @@ package dev.rollcall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.protocol.Council;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests the rules on votes, and those on quorums that {@link Council} derives from them. */
 class ElectorateTest {
   private static final NodeId JOINER = NodeId.of("joiner");
 
@@ -49,32 +51,33 @@ class ElectorateTest {
     Electorate electorate = electorate(active, doomed);
     for (int reached = 1; reached <= active - doomed; reached++) {
       Set<NodeId> nodes = new HashSet<>(nodes(0, reached));
-      assertThat(electorate.isQuorum(node(0), nodes::contains)).isEqualTo(reached >= quorum);
-      assertThat(electorate.mayStay(node(0), nodes::contains)).isEqualTo(reached >= stay);
+      assertThat(new Council(electorate, node(0)).hasQuorum(nodes::contains)).isEqualTo(reached >= quorum);
+      assertThat(new Council(electorate, node(0)).mayStay(nodes::contains)).isEqualTo(reached >= stay);
     }
   }
 
   @Test
   void a_node_always_counts_itself_as_reachable() {
-    assertThat(electorate(1, 0).isQuorum(node(0), n -> false)).isTrue();
-    assertThat(electorate(2, 0).isQuorum(node(0), n -> false)).isFalse();
-    assertThat(electorate(2, 0).mayStay(node(0), n -> false)).isTrue();
+    assertThat(new Council(electorate(1, 0), node(0)).hasQuorum(n -> false)).isTrue();
+    assertThat(new Council(electorate(2, 0), node(0)).hasQuorum(n -> false)).isFalse();
+    assertThat(new Council(electorate(2, 0), node(0)).mayStay(n -> false)).isTrue();
   }
 
   @Test
   void a_node_that_is_joining_or_voted_out_counts_only_towards_its_own_quorum() {
     Electorate electorate = electorate(3, 1);
-    assertThat(electorate.council(JOINER)).containsExactly(JOINER, node(0), node(1));
-    assertThat(electorate.council(node(0))).containsExactly(node(0), node(1));
-    assertThat(electorate.council(node(2))).as("of a doomed node").containsExactly(node(0), node(1), node(2));
-    assertThat(electorate.isQuorum(JOINER, node(0)::equals)).isTrue();
-    assertThat(electorate.isQuorum(JOINER, n -> false)).isFalse();
+    assertThat(new Council(electorate, JOINER).nodes()).containsExactly(JOINER, node(0), node(1));
+    assertThat(new Council(electorate, node(0)).nodes()).containsExactly(node(0), node(1));
+    assertThat(new Council(electorate, node(2)).nodes()).as("of a doomed node").containsExactly(node(0), node(1),
+        node(2));
+    assertThat(new Council(electorate, JOINER).hasQuorum(node(0)::equals)).isTrue();
+    assertThat(new Council(electorate, JOINER).hasQuorum(n -> false)).isFalse();
   }
 
   @Test
   void a_joining_node_forms_a_quorum_by_itself_if_no_active_node_is_alive() {
-    assertThat(electorate(0, 0).isQuorum(JOINER, n -> false)).isTrue();
-    assertThat(electorate(1, 1).isQuorum(JOINER, n -> false)).isTrue();
+    assertThat(new Council(electorate(0, 0), JOINER).hasQuorum(n -> false)).isTrue();
+    assertThat(new Council(electorate(1, 1), JOINER).hasQuorum(n -> false)).isTrue();
   }
 
   @Test
@@ -94,9 +97,9 @@ class ElectorateTest {
           other.removeAll(one);
           if (!one.isEmpty() && !other.isEmpty()) {
             NodeId first = one.iterator().next();
-            boolean decides = electorate.isQuorum(first, one::contains);
-            assertThat(decides && electorate.isQuorum(other.first(), other::contains)).isFalse();
-            assertThat(decides && electorate.mayStay(other.first(), other::contains)).isFalse();
+            boolean decides = new Council(electorate, first).hasQuorum(one::contains);
+            assertThat(decides && new Council(electorate, other.first()).hasQuorum(other::contains)).isFalse();
+            assertThat(decides && new Council(electorate, other.first()).mayStay(other::contains)).isFalse();
           }
         }
       }
@@ -111,7 +114,8 @@ class ElectorateTest {
         for (NodeId more : electorate.living()) {
           Set<NodeId> all = new HashSet<>(reached);
           all.add(more);
-          assertThat(electorate.isQuorum(JOINER, reached::contains) && !electorate.isQuorum(JOINER, all::contains))
+          assertThat(new Council(electorate, JOINER).hasQuorum(reached::contains)
+              && !new Council(electorate, JOINER).hasQuorum(all::contains))
               .isFalse();
         }
       }
@@ -122,8 +126,8 @@ class ElectorateTest {
   void voting_out_an_unreachable_node_never_loses_a_quorum() {
     for (int active = 2; active <= 7; active++) {
       for (Set<NodeId> reached : subsets(active - 1)) {
-        assertThat(electorate(active, 0).isQuorum(node(0), reached::contains)
-            && !electorate(active, 1).isQuorum(node(0), reached::contains)).isFalse();
+        assertThat(new Council(electorate(active, 0), node(0)).hasQuorum(reached::contains)
+            && !new Council(electorate(active, 1), node(0)).hasQuorum(reached::contains)).isFalse();
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.rollcall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -39,14 +40,15 @@ class MemberSettingsTest {
     Duration endless = Duration.ofSeconds(Long.MAX_VALUE);
     UnaryOperator<MemberSettings> all =
         s -> s.withDrainTimeout(endless).withForgetAfter(endless).withRefreshInterval(endless);
-    assertThat(all.apply(DEFAULTS).checkedAgainst(CONFIG).forgetAfter()).isEqualTo(endless);
+    assertThat(all.apply(DEFAULTS).forgetAfter()).isEqualTo(endless);
+    start(all.apply(DEFAULTS));
   }
 
   @Test
   void too_long_heartbeat_and_poll_intervals_are_rejected_with_the_computed_limit() {
-    refused(() -> DEFAULTS.withHeartbeatInterval(Duration.ofSeconds(6)).checkedAgainst(CONFIG),
+    refused(() -> start(DEFAULTS.withHeartbeatInterval(Duration.ofSeconds(6))),
         "heartbeatInterval is 6 s, but must be at most leaseDuration / 2 = 10 s / 2 = 5 s");
-    refused(() -> DEFAULTS.withPollInterval(Duration.ofSeconds(6)).checkedAgainst(CONFIG),
+    refused(() -> start(DEFAULTS.withPollInterval(Duration.ofSeconds(6))),
         "pollInterval is 6 s, but must be at most pollGap / 2 = 10 s / 2 = 5 s");
   }
 
@@ -56,6 +58,12 @@ class MemberSettingsTest {
         Duration.ofMillis(10_103).plus(DEFAULTS.pollInterval()).plus(DEFAULTS.electionSlot().multipliedBy(4));
     assertThat(DEFAULTS.failoverBound(CONFIG)).isEqualTo(bound);
     assertThat(DEFAULTS.failoverBound(CONFIG.withFailureTimeout(Duration.ofMinutes(1)))).isEqualTo(bound);
+  }
+
+  /** Starts a member with these settings, and closes it. */
+  private static void start(MemberSettings settings) {
+    ClusterMember.builder("orders", NodeId.of("n1"), new MemoryStore()).settings(settings).warmUp(false).start()
+        .close();
   }
 
   private static void refused(Runnable settings, String message) {

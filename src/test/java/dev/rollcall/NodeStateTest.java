@@ -44,7 +44,7 @@ class NodeStateTest {
     if (ALLOWED.get(from).contains(to)) {
       assertThat(from.to(to)).isEqualTo(to);
     } else {
-      assertThatThrownBy(() -> from.to(to)).isInstanceOf(IllegalTransitionException.class)
+      assertThatThrownBy(() -> from.to(to)).isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("from " + from.specName() + " to " + to.specName());
     }
   }

@@ -2,7 +2,6 @@ package dev.rollcall.protocol;
 
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
-import dev.rollcall.Reachability;
 import dev.rollcall.Tags;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Hosting;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.schema.PlacementRecord;
-import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.scripted.Fault;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -10,7 +10,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.RecordingStore;
 import dev.rollcall.protocol.schema.PlacementRecord;
-import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.scripted.Fault;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;

@@ -9,7 +9,7 @@ import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.NodeLeave;
 import dev.rollcall.protocol.TestProcess;
 import dev.rollcall.protocol.schema.PlacementRecord;
-import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.scripted.Fault;
 import org.junit.jupiter.api.Test;
 
 class PlaceActorTest {

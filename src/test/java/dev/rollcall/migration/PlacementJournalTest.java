@@ -16,7 +16,7 @@ import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.store.StoreLimits;
 import dev.rollcall.store.Versionstamp;
-import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.scripted.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

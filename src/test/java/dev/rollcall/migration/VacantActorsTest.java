@@ -11,7 +11,7 @@ import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.StoreUnavailableException;
-import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.scripted.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

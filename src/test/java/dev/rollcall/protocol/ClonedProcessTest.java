@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
-import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.scripted.Fault;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
 import dev.rollcall.detector.HeartbeatHistory;
-import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.scripted.Fault;
 import org.junit.jupiter.api.Test;
 
 class NodeLeaveTest {

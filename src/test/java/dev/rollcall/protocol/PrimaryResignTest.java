@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
-import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.scripted.Fault;
 import org.junit.jupiter.api.Test;
 
 class PrimaryResignTest {

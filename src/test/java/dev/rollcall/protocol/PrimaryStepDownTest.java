@@ -3,7 +3,7 @@ package dev.rollcall.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.Refusal;
-import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.scripted.Fault;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

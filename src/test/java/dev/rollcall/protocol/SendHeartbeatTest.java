@@ -9,7 +9,7 @@ import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
-import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.scripted.Fault;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import dev.rollcall.Refusal;
 import dev.rollcall.protocol.OutcomeTest.Case;
 import dev.rollcall.protocol.OutcomeTest.Ready;
 import dev.rollcall.store.Bytes;
-import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.scripted.Fault;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -14,9 +14,10 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreFixture;
-import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
-import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.store.scripted.Fault;
+import dev.rollcall.store.scripted.ScriptedStore;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,7 +201,7 @@ class MemberDriverTest {
     n3.advance(LEASE.multipliedBy(2));
     assertThat(link.calls() - before).as("about one each second").isBetween(20L, 60L);
     link.heal();
-    n3.advance(ManualMember.CONFIG.longestBackoff());
+    n3.advance(Backoff.longestFor(ManualMember.CONFIG.leaseDuration()));
     assertThat(n3.driver().health().leaseLeft()).isPositive();
     assertThat(n3.listener().events()).containsSubsequence("leaseLost", "leaseRegained").containsOnlyOnce("leaseLost");
     assertThat(n3.complainsOf(Complaint.Code.HEARTBEAT_LATE)).isTrue();
@@ -253,7 +254,7 @@ class MemberDriverTest {
     assertThat(n3.listener().events()).contains("leaseLost");
     link.tells(outcome -> outcome);
     link.heal();
-    n3.advance(LEASE.dividedBy(3).plus(ManualMember.CONFIG.longestBackoff()));
+    n3.advance(LEASE.dividedBy(3).plus(Backoff.longestFor(ManualMember.CONFIG.leaseDuration())));
     assertThat(n3.driver().health().settled()).isTrue();
     assertThat(n3.listener().events()).contains("leaseRegained");
   }

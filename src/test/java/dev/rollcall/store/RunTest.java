@@ -3,9 +3,9 @@ package dev.rollcall.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
-import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.store.scripted.Fault;
+import dev.rollcall.store.scripted.ScriptedStore;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

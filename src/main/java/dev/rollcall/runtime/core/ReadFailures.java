@@ -2,7 +2,7 @@ package dev.rollcall.runtime.core;
 
 import dev.rollcall.Complaint;
 import dev.rollcall.runtime.loop.Deadline;
-import dev.rollcall.store.Backoff;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,6 @@
 package dev.rollcall.runtime.detect;
 
 import dev.rollcall.Electorate;
-import dev.rollcall.MemberSettings;
 import dev.rollcall.NodeId;
 import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.protocol.ClockReading;
@@ -18,6 +17,7 @@ import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.timing.WideWindow;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -68,7 +68,7 @@ public final class HeartbeatWatch {
    * The number of ring successors to monitor during extended monitoring. It excludes suspected nodes and nodes with
    * enough failure votes.
    */
-  private int wideWindow = MemberSettings.MANY_WATCHED;
+  private int wideWindow = WideWindow.INITIAL;
   private Map<NodeId, Heartbeat> compared = Map.of();
   private Set<NodeId> alsoWatched = Set.of();
 
@@ -228,7 +228,7 @@ public final class HeartbeatWatch {
     if (isWide()) {
       targets.putAll(readWideWindow(registry));
     } else {
-      wideWindow = MemberSettings.MANY_WATCHED;
+      wideWindow = WideWindow.INITIAL;
       compared = Map.of();
       nextComparison.now();
     }
@@ -242,7 +242,7 @@ public final class HeartbeatWatch {
     Map<NodeId, Heartbeat> read = registry.successors(member.self, wideWindow + settled);
     if (nextComparison.isDue()) {
       if (read.size() >= wideWindow + settled && areMostUnchanged(read)) {
-        wideWindow *= MemberSettings.WATCHED_GROWTH;
+        wideWindow *= WideWindow.GROWTH;
         widen();
         read = registry.successors(member.self, wideWindow + settled);
       }

@@ -3,7 +3,8 @@ package dev.rollcall.runtime.detect;
 import dev.rollcall.Electorate;
 import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
-import dev.rollcall.Reachability;
+import dev.rollcall.protocol.Council;
+import dev.rollcall.protocol.Reachability;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -77,10 +78,11 @@ public final class ProbedReachability implements Reachability {
 
   /** Describes the quorum status: how many voting nodes are reachable, and which ones are not. */
   public String describe(Electorate electorate) {
-    Collection<NodeId> council = electorate.council(self);
-    List<NodeId> unreachable = council.stream().filter(node -> !reaches(node)).toList();
-    return "reaches " + (council.size() - unreachable.size()) + " of " + council.size()
-        + " living nodes, itself included, and needs " + electorate.quorumSize(self) + "; no answer from "
+    Council council = new Council(electorate, self);
+    int size = council.nodes().size();
+    List<NodeId> unreachable = council.nodes().stream().filter(node -> !reaches(node)).toList();
+    return "reaches " + (size - unreachable.size()) + " of " + size
+        + " living nodes, itself included, and needs " + council.quorumSize() + "; no answer from "
         + describeUnreachable(unreachable);
   }
 

@@ -7,6 +7,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
@@ -32,7 +33,7 @@ public class MemberBasics {
     this.self = node.self();
     this.config = node.config();
     this.settings = settings;
-    this.clock = new MemberClock(node.clock(), config.longestBackoff(), random);
+    this.clock = new MemberClock(node.clock(), Backoff.longestFor(config.leaseDuration()), random);
     this.log = log;
     this.logId = logId(node.keys(), self);
     this.diagnostics = supervisor.diagnostics;

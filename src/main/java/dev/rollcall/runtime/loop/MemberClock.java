@@ -1,6 +1,6 @@
 package dev.rollcall.runtime.loop;
 
-import dev.rollcall.store.Backoff;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;

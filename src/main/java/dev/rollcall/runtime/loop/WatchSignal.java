@@ -1,7 +1,7 @@
 package dev.rollcall.runtime.loop;
 
 import dev.rollcall.Complaint;
-import dev.rollcall.store.Backoff;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

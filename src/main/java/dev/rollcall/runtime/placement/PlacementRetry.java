@@ -2,7 +2,7 @@ package dev.rollcall.runtime.placement;
 
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
-import dev.rollcall.store.Backoff;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 
 /**

@@ -9,7 +9,7 @@ import dev.rollcall.NodeLoad;
 import dev.rollcall.Placement;
 import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.runtime.loop.MemberBasics;
-import dev.rollcall.store.Backoff;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

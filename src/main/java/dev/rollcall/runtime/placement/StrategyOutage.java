@@ -4,7 +4,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.loop.MemberClock;
-import dev.rollcall.store.Backoff;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.rollcall.runtime.detect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.MemberSettings;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
@@ -18,6 +17,7 @@ import dev.rollcall.runtime.SwitchedProbes;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.timing.WideWindow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -99,9 +99,9 @@ class HeartbeatWatchTest {
   @Test
   void a_new_member_monitors_many_nodes_at_first_and_later_only_the_next_few_nodes_on_the_ring() {
     joinWithDeadNodes(0);
-    assertThat(watched()).isEqualTo(MemberSettings.MANY_WATCHED);
+    assertThat(watched()).isEqualTo(WideWindow.INITIAL);
     passSeconds(WIDENED_SECONDS - 5);
-    assertThat(watched()).isEqualTo(MemberSettings.MANY_WATCHED);
+    assertThat(watched()).isEqualTo(WideWindow.INITIAL);
     passSeconds(8);
     assertThat(watched()).isEqualTo(SUCCESSORS);
     assertThat(passSeconds(60)).isEqualTo(SUCCESSORS);
@@ -116,13 +116,13 @@ class HeartbeatWatchTest {
     passSeconds(60);
     assertThat(watched()).isEqualTo(SUCCESSORS);
     kill(60, 62);
-    assertThat(passSeconds(25)).isEqualTo(MemberSettings.MANY_WATCHED + 2);
+    assertThat(passSeconds(25)).isEqualTo(WideWindow.INITIAL + 2);
   }
 
   @Test
   void a_new_member_does_not_extend_monitoring_if_exactly_three_quarters_of_its_monitored_nodes_are_dead() {
-    joinWithDeadNodes(MemberSettings.MANY_WATCHED * 3 / 4);
-    assertThat(passSeconds(10)).isEqualTo(MemberSettings.MANY_WATCHED);
+    joinWithDeadNodes(WideWindow.INITIAL * 3 / 4);
+    assertThat(passSeconds(10)).isEqualTo(WideWindow.INITIAL);
   }
 
   @Test
@@ -154,7 +154,7 @@ class HeartbeatWatchTest {
     for (int i = 0; i < 25 && !member.listener().events().contains("suspected n100"); i++) {
       passSeconds(1);
     }
-    assertThat(watched()).as("besides the dead, and at once").isEqualTo(MemberSettings.MANY_WATCHED + 2);
+    assertThat(watched()).as("besides the dead, and at once").isEqualTo(WideWindow.INITIAL + 2);
     passSeconds(WIDENED_SECONDS + 5);
     assertThat(watched()).isEqualTo(SUCCESSORS);
   }
@@ -169,7 +169,7 @@ class HeartbeatWatchTest {
       others.subList(0, 2).forEach(registry::fail);
       registry.installView();
     });
-    assertThat(passSeconds(5)).isEqualTo(MemberSettings.MANY_WATCHED);
+    assertThat(passSeconds(5)).isEqualTo(WideWindow.INITIAL);
   }
 
   @Test
@@ -185,7 +185,7 @@ class HeartbeatWatchTest {
       }
     });
     kill(0, 2);
-    assertThat(passSeconds(25)).isEqualTo(MemberSettings.MANY_WATCHED + 2);
+    assertThat(passSeconds(25)).isEqualTo(WideWindow.INITIAL + 2);
     assertThat(conflicts).hasValueGreaterThan(5);
   }
 
@@ -206,10 +206,10 @@ class HeartbeatWatchTest {
     SwitchedProbes probes = new SwitchedProbes();
     member = new ManualMember("m", store, ManualMember.SETTINGS, probes);
     joinWithDeadNodes(0);
-    assertThat(passSeconds(60)).isEqualTo(MemberSettings.MANY_WATCHED);
+    assertThat(passSeconds(60)).isEqualTo(WideWindow.INITIAL);
     assertThat(watched()).isEqualTo(SUCCESSORS);
     probes.cutFrom(others.stream().map(NodeId::value).toArray(String[]::new));
-    assertThat(passSeconds(8)).isEqualTo(MemberSettings.MANY_WATCHED);
+    assertThat(passSeconds(8)).isEqualTo(WideWindow.INITIAL);
   }
 
   /** A node that does not answer probes may have died while no member was monitoring its heartbeats. */
@@ -226,7 +226,7 @@ class HeartbeatWatchTest {
     assertThat(watched()).isEqualTo(SUCCESSORS);
     probes.holdAnswers();
     primary(PrimaryRecord::vacated);
-    assertThat(passSeconds(8)).isEqualTo(MemberSettings.MANY_WATCHED);
+    assertThat(passSeconds(8)).isEqualTo(WideWindow.INITIAL);
   }
 
   private void primary(UnaryOperator<PrimaryRecord> change) {

@@ -18,9 +18,10 @@ import dev.rollcall.runtime.SwitchedProbes;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Transaction;
-import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
-import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.store.scripted.Fault;
+import dev.rollcall.store.scripted.ScriptedStore;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +42,7 @@ class JoinTaskTest {
   private static final Duration TIMEOUT = ManualMember.CONFIG.failureTimeout();
   /** The time after which a crashed process's lease has expired on every member's clock. */
   private static final Duration SILENT = ManualMember.CONFIG.silenceAfter(ManualMember.CONFIG.leaseDuration());
-  private static final Duration BACKOFF = ManualMember.CONFIG.longestBackoff();
+  private static final Duration BACKOFF = Backoff.longestFor(ManualMember.CONFIG.leaseDuration());
   private static final Duration TICK = Duration.ofMillis(50);
   /** A duration that counts as immediate, because it is shorter than the first retry delay. */
   private static final Duration AT_ONCE = Duration.ofMillis(1);

@@ -16,9 +16,10 @@ import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
-import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
-import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.store.scripted.Fault;
+import dev.rollcall.store.scripted.ScriptedStore;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -249,7 +250,7 @@ class LeaveTaskTest {
     assertThat(n2.driver().process().isPrimary(n2.context().reading())).isFalse();
     assertThat(left).isNotDone();
     link.heal();
-    n2.advance(ManualMember.CONFIG.longestBackoff());
+    n2.advance(Backoff.longestFor(ManualMember.CONFIG.leaseDuration()));
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(left).isCompleted();
   }

@@ -3,9 +3,9 @@ package dev.rollcall.runtime.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
-import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.store.scripted.Fault;
+import dev.rollcall.store.scripted.ScriptedStore;
 import dev.rollcall.testkit.StoreLink;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;

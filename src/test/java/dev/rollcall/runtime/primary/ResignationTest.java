@@ -8,9 +8,10 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.StoreFixture;
-import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
-import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.store.scripted.Fault;
+import dev.rollcall.store.scripted.ScriptedStore;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +146,7 @@ class ResignationTest {
         .as("only heartbeats are retried")
         .hasSize(1);
     link.heal();
-    ManualMember.advance(ManualMember.CONFIG.longestBackoff().plus(SLOT.multipliedBy(2)), n1, n2);
+    ManualMember.advance(Backoff.longestFor(ManualMember.CONFIG.leaseDuration()).plus(SLOT.multipliedBy(2)), n1, n2);
     assertThat(resigned).isCompleted();
     assertThat(isPrimary(n2)).isTrue();
   }

@@ -16,6 +16,7 @@ import dev.rollcall.runtime.SwitchedProbes;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +106,7 @@ class ViewSyncTest {
     n1.advance(POLL);
     assertThat(size(n1)).isEqualTo(1);
     link.heal();
-    n1.advance(ManualMember.CONFIG.longestBackoff().multipliedBy(2));
+    n1.advance(Backoff.longestFor(ManualMember.CONFIG.leaseDuration()).multipliedBy(2));
     assertThat(size(n1)).isEqualTo(2);
     assertThat(n1.listener().events()).endsWith("viewChanged [n1, n2]", "joined n2");
   }

@@ -15,6 +15,7 @@ import dev.rollcall.runtime.dispatch.MemberExecutors;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.timing.Backoff;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.CommittedLease;
 import dev.rollcall.tools.history.Event;
@@ -123,7 +124,7 @@ final class Interleaving {
       if (setup > FREE_LOCK) {
         for (Member member : setup == FREE_LOCK + 1 ? List.of(first, second) : List.of(second, first)) {
           member.requestLock(false);
-          scheduler.pass(CONFIG.longestBackoff(), task -> false);
+          scheduler.pass(Backoff.longestFor(CONFIG.leaseDuration()), task -> false);
         }
       }
       first.offerLock();
@@ -148,9 +149,9 @@ final class Interleaving {
     }
     if (isHeld) {
       first.application.call(name.isElection() ? Method.SERVE : Method.ACTIVATE, name, second.node);
-      scheduler.pass(CONFIG.longestBackoff(), task -> false);
+      scheduler.pass(Backoff.longestFor(CONFIG.leaseDuration()), task -> false);
       second.application.call(name.isElection() ? Method.CAMPAIGN : Method.LOCATE, name, first.node);
-      scheduler.pass(CONFIG.longestBackoff(), task -> false);
+      scheduler.pass(Backoff.longestFor(CONFIG.leaseDuration()), task -> false);
     }
   }
 

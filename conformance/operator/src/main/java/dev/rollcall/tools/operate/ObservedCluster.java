@@ -2,7 +2,6 @@ package dev.rollcall.tools.operate;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.status.ClusterStatus;
-import dev.rollcall.status.HeartbeatAges;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.SortedSet;

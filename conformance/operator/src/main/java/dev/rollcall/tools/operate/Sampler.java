@@ -1,7 +1,6 @@
 package dev.rollcall.tools.operate;
 
 import dev.rollcall.status.ClusterStatus;
-import dev.rollcall.status.HeartbeatAges;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.tools.cli.CommandClock;
 import java.time.Duration;

@@ -5,7 +5,6 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PrimaryInfo;
 import dev.rollcall.status.ClusterStatus;
-import dev.rollcall.status.HeartbeatAges;
 import dev.rollcall.status.HostStatus;
 import dev.rollcall.status.LeaderStatus;
 import dev.rollcall.status.NodeStatus;

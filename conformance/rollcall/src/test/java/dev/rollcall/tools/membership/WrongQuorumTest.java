@@ -10,6 +10,7 @@ import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.protocol.Attempt;
+import dev.rollcall.protocol.Council;
 import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Guards;
@@ -45,7 +46,8 @@ class WrongQuorumTest {
 
   /** The bug: three nodes are always a quorum. They are a majority of up to five. */
   private static boolean hasCappedQuorum(Attempt attempt) {
-    Set<NodeId> council = attempt.registry().electorate(attempt.context().config().votes()).council(attempt.self());
+    Set<NodeId> council =
+        new Council(attempt.registry().electorate(attempt.context().config().votes()), attempt.self()).nodes();
     long reached = council.stream()
         .filter(node -> node.equals(attempt.self()) || attempt.context().reachability().reaches(node)).count();
     return reached >= Math.min(3, council.size() / 2 + 1);

@@ -12,6 +12,7 @@ import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.timing.Backoff;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.Fleets;
@@ -203,7 +204,7 @@ class UnreadableKeysTest {
     Fleets.await(fleet, "the report", () -> !unreadableAt(member).isEmpty(), MINUTE);
 
     member.cut();
-    fleet.time().pass(CONFIG.leaseDuration().plus(CONFIG.longestBackoff()));
+    fleet.time().pass(CONFIG.leaseDuration().plus(Backoff.longestFor(CONFIG.leaseDuration())));
 
     assertThat(unreadableAt(member)).isEmpty();
   }
@@ -237,6 +238,6 @@ class UnreadableKeysTest {
 
     Fleets.await(fleet, "recovery",
         () -> fleet.hasRecovered() && fleet.members().stream().allMatch(each -> unreadableAt(each).isEmpty()),
-        CONFIG.longestBackoff().multipliedBy(2));
+        Backoff.longestFor(CONFIG.leaseDuration()).multipliedBy(2));
   }
 }

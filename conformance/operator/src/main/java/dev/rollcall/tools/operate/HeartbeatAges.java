@@ -1,6 +1,7 @@
-package dev.rollcall.status;
+package dev.rollcall.tools.operate;
 
 import dev.rollcall.NodeId;
+import dev.rollcall.status.HeartbeatStatus;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -11,8 +12,7 @@ import java.util.TreeMap;
 /**
  * Estimates the age of heartbeats. The store holds counters, not timestamps, so the caller polls the heartbeats and
  * measures with its own monotonic clock. An age consists of a lower and an upper bound; frequent polls bring them
- * closer together. Intended for operators and health checks; the failure detector uses {@link
- * dev.rollcall.detector.HeartbeatHistory} instead. Immutable.
+ * closer together. Immutable.
  */
 public final class HeartbeatAges {
   /** The state before the first poll. */

@@ -1,4 +1,4 @@
-package dev.rollcall.store.memory;
+package dev.rollcall.store.scripted;
 
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;

@@ -1,4 +1,4 @@
-package dev.rollcall.store;
+package dev.rollcall.timing;
 
 import java.time.Duration;
 import java.util.function.DoubleSupplier;
@@ -27,6 +27,11 @@ public final class Backoff {
     this.first = first;
     this.longest = longest;
     this.random = random;
+  }
+
+  /** Returns the maximum backoff before a step is retried after a conflict: a tenth of the lease duration. */
+  public static Duration longestFor(Duration lease) {
+    return lease.dividedBy(10);
   }
 
   /** Records a failure and returns the delay before the next attempt. */

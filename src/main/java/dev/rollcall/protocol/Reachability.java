@@ -1,6 +1,6 @@
-package dev.rollcall;
+package dev.rollcall.protocol;
 
-import dev.rollcall.detector.HeartbeatHistory;
+import dev.rollcall.NodeId;
 
 /**
  * Determines whether this node reaches a peer, that is, whether the peer answered the latest probe and also receives

@@ -1,4 +1,4 @@
-package dev.rollcall.store.memory;
+package dev.rollcall.store.scripted;
 
 /**
  * A fault that a {@link ScriptedStore} injects into one transaction. Immutable.

@@ -1,4 +1,4 @@
-package dev.rollcall.store.memory;
+package dev.rollcall.store.scripted;
 
 import static dev.rollcall.store.StoreFixture.commit;
 import static dev.rollcall.store.StoreFixture.read;
@@ -12,6 +12,8 @@ import dev.rollcall.store.StoreContract;
 import dev.rollcall.store.StoreLimits;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.memory.MemoryStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -96,7 +98,7 @@ class ScriptedStoreTest extends StoreContract {
       assertThatThrownBy(t::commit).isInstanceOf(StoreUnavailableException.class);
     }
     assertThat(read(memory, A)).isNull();
-    assertThat(memory.historyLength()).isEqualTo(1);
+    assertThat(memory.snapshot()).isEmpty();
   }
 
   @Test

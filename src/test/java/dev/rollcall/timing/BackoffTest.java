@@ -1,4 +1,4 @@
-package dev.rollcall.store;
+package dev.rollcall.timing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

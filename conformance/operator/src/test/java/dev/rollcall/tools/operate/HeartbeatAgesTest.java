@@ -1,9 +1,10 @@
-package dev.rollcall.status;
+package dev.rollcall.tools.operate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.NodeId;
-import dev.rollcall.status.HeartbeatAges.Age;
+import dev.rollcall.status.HeartbeatStatus;
+import dev.rollcall.tools.operate.HeartbeatAges.Age;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
