@@ -17,10 +17,8 @@ package dev.rollcall;
  * any state kept for it, such as a connection, even if its node is back in the view. A listener that falls far behind
  * {@linkplain #missed misses events}.
  *
- * <p>The store retains the latest 1,000 changes, and members of earlier releases do not record theirs. If changes are
- * missing, the member derives them by comparing views. Several changes are then delivered with the later view, and a
- * node that restarted several times is reported once. A process of an earlier release that left gracefully may be
- * reported as failed if its node failed within the last day.
+ * <p>The store retains the latest 1,000 changes. If changes are missing, the member derives them by comparing views.
+ * Several changes are then delivered with the later view, and a node that restarted several times is reported once.
  *
  * <p>While this node is not a member, it receives no events about other nodes. To find the nodes that restarted in the
  * meantime, compare the views before and after with {@link MembershipView#restartedSince}.

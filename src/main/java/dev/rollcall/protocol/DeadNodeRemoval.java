@@ -38,8 +38,8 @@ public final class DeadNodeRemoval {
 
   /**
    * @param context the context of the node to remove; its address, tags and reachability are unused. Its lease duration
-   *     must be at least the node's real one. Otherwise a live node could be removed, because older Rollcall versions
-   *     do not store their lease duration
+   *     must be at least the node's real one. Otherwise a live node could be removed, because a record of encoding
+   *     version 1 has no lease duration
    */
   public DeadNodeRemoval(NodeContext context) {
     this.context = context;

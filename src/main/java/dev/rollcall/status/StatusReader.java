@@ -36,8 +36,8 @@ public final class StatusReader {
   private final OptionalInt votes;
 
   /**
-   * Creates a reader that reads the number of votes from the node records. If no record states it, as with those of the
-   * earliest release, the reader assumes one vote.
+   * Creates a reader that reads the number of votes from the node records. If no record states it, the reader assumes
+   * one vote.
    *
    * @throws IllegalArgumentException if this is not a valid cluster name
    */

@@ -134,12 +134,12 @@ class MigrateActorsTest {
     new SteppedHost(cluster, cluster.cluster.process("n1")).mayNotMigrate(B, n2.id, Refusal.NOT_PRIMARY);
   }
 
-  /** A member that runs an older Rollcall version may still deactivate an actor after it has begun to leave. */
+  /** The migration must not rely on the guard that keeps a leaving member from deactivating an actor. */
   @Test
   void migration_conflicts_with_a_concurrent_deactivation() {
-    DeactivateActor earlier = GuardedAction.without(new DeactivateActor(), "placed");
+    DeactivateActor unguarded = GuardedAction.without(new DeactivateActor(), "placed");
     n4.process.does(new NodeLeave());
-    n1.during(() -> earlier.perform(n4.process.context, n4.process.state, A, n4.epoch(A)));
+    n1.during(() -> unguarded.perform(n4.process.context, n4.process.state, A, n4.epoch(A)));
     assertThat(n1.triesToMigrate(SteppedHost.moves(n3, A, B))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
     n1.mayNotMigrate(A, n3.id, Refusal.NOT_DUE);
     n1.migrates(B, n3);

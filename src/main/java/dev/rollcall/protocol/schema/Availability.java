@@ -26,13 +26,13 @@ public record Availability(long incarnation, State state, boolean isHost) {
     OPEN,
     /** Accepts no actors, because the node is leaving. */
     LEAVING,
-    /** The node accepts only actors that are not running elsewhere. Only older Rollcall versions write this state. */
+    /** The node accepts only actors that are not running elsewhere. This state is read, but never written. */
     UNCERTAIN,
     /** The node accepts no actors, because its actors fail or hang during startup, or it awaits a trial's outcome. */
     FAILING,
     /**
-     * Like {@link #TRIAL_OVERDUE}, but the trial actor must not be running elsewhere. Only older Rollcall versions
-     * write this state.
+     * Like {@link #TRIAL_OVERDUE}, but the trial actor must not be running elsewhere. This state is read, but never
+     * written.
      */
     TRIAL,
     /**

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The log of recent membership changes, which lets a process update its view incrementally. Each transaction that
- * creates a view writes one entry. The log may have gaps: older Rollcall versions write no entries, and only the latest
+ * creates a view writes one entry. The log may have gaps: format 1 does not require it, and only the latest
  * {@value #MAX_ENTRIES} entries are retained. On a gap, a process reads all node records instead. Stateless.
  *
  * <p>The journal cannot replace this log, because it is optional and contains every heartbeat.

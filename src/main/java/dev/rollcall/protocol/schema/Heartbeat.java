@@ -5,7 +5,7 @@ import dev.rollcall.store.Bytes;
 /**
  * The heartbeat of a node. It has no timestamp: other nodes measure how long it stays unchanged. Immutable.
  *
- * <p>A random number would tell the heartbeats of two clones apart, but older Rollcall versions could not read it.
+ * <p>A random number would tell the heartbeats of two clones apart, but format 1 has no room for it.
  *
  * <p>TLA+: the spec has no counter values. {@code heartbeat}, {@code suspicions} and {@code silent} model only the
  * results of comparing them.

@@ -15,10 +15,7 @@ record ProbeFrame(Kind kind, Nonce nonce, long incarnation, String cluster, Node
   enum Kind {
     PROBE(1),
     ANSWER(2),
-    /**
-     * An answer that reports one-way connectivity: the answering node's own probes of the requester get no answer.
-     * Older Rollcall versions do not know this message type and treat it as no answer.
-     */
+    /** An answer that reports one-way connectivity: the answering node's own probes of the requester get no answer. */
     ONE_WAY_ANSWER(3);
 
     private final int code;

@@ -65,7 +65,7 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
   /**
    * Returns whether the node's failure count was updated recently. This reveals a failure even after a restart, because
    * a node updates the count before it removes its Failed record. An old count proves nothing: the node may have left
-   * gracefully since, and older Rollcall versions do not record that.
+   * gracefully since, and format 1 does not require a record of that.
    */
   private boolean hasCountedFailure(NodeId node) {
     Optional<Failures> count = registry.readable(() -> Kinds.FAILURES.get(registry, node), Optional.empty());

@@ -108,7 +108,7 @@ class ChangeLogTest {
     MembershipView first = registry().view();
     write((transaction, registry) -> {
       registry.putRecord(B, new NodeRecord(NodeState.ACTIVE, 3, "", Optional.empty(), Tags.NONE));
-      EarlierRelease.installView(transaction, KEYS);
+      ChangeLogGap.installView(transaction, KEYS);
     });
     leaves(A);
     assertThat(registry().changesSince(1)).isEmpty();
@@ -147,8 +147,8 @@ class ChangeLogTest {
     assertThat(registry().changesSince(0)).isEmpty();
     assertThat(registry().viewSince(first)).isEqualTo(registry().view());
     StoreFixture.commit(store, transaction -> {
-      EarlierRelease.installView(transaction, KEYS);
-      EarlierRelease.installView(transaction, KEYS);
+      ChangeLogGap.installView(transaction, KEYS);
+      ChangeLogGap.installView(transaction, KEYS);
     });
     joins(B, 5_000);
     assertThat(store.snapshot().getRange(KEYS.changes())).as("none is left behind").hasSize(ChangeLog.MAX_ENTRIES - 2);

@@ -7,7 +7,7 @@ import dev.rollcall.Complaint.Code;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.NodeId;
 import dev.rollcall.UnsupportedFormatException;
-import dev.rollcall.protocol.schema.EarlierRelease;
+import dev.rollcall.protocol.schema.ChangeLogGap;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.HookedLink;
@@ -187,7 +187,7 @@ class ObserverDriverTest {
     listener.clear();
     StoreFixture.commit(store, transaction -> {
       Registry.writable(transaction, KEYS).putRecord(NodeId.of("n2"), null);
-      EarlierRelease.installView(transaction, KEYS);
+      ChangeLogGap.installView(transaction, KEYS);
     });
     runObserver(SOON);
     assertThat(listener.events()).containsExactly("viewChanged [n1]", "left n2");

@@ -141,10 +141,7 @@ class OneWayTest {
     }
   }
 
-  /**
-   * Older versions do not support the message type for one-way connectivity. They treat it as no answer, so they
-   * correctly count the peer as unreachable.
-   */
+  /** A later release can therefore add kinds of answer that report a fault. */
   @Test
   void an_answer_of_an_unknown_kind_counts_as_no_answer() throws IOException {
     TcpProbes a = members.joined(A);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.DeadNodeRemoval;
-import dev.rollcall.protocol.schema.EarlierRelease;
+import dev.rollcall.protocol.schema.ChangeLogGap;
 import dev.rollcall.protocol.schema.Failures;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
@@ -95,17 +95,16 @@ class MemberChangesTest {
     assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2");
   }
 
-  /** Older Rollcall versions do not record that a node left gracefully. */
   @ParameterizedTest
   @ValueSource(strings = {"PT1H", "P2D"})
-  void a_node_on_an_older_version_is_reported_as_failed_rather_than_left_only_if_it_failed_recently(Duration ago) {
+  void a_departure_that_was_not_recorded_is_reported_as_a_failure_only_if_the_node_failed_recently(Duration ago) {
     NodeId node = n2.context().self();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.failures(node), new Failures(1, -ago.toMillis()).encode());
       WritableRegistry registry = Registry.writable(transaction, KEYS);
       registry.putRecord(node, null);
       registry.withdraw(node);
-      EarlierRelease.installView(transaction, KEYS);
+      ChangeLogGap.installView(transaction, KEYS);
     });
     n1.advance(SOON);
     assertThat(n1.listener().events())

@@ -9,7 +9,7 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
-import dev.rollcall.protocol.schema.EarlierRelease;
+import dev.rollcall.protocol.schema.ChangeLogGap;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
@@ -109,7 +109,7 @@ class ViewEventsTest {
     StoreFixture.commit(store, transaction -> {
       Registry.writable(transaction, KEYS)
           .putRecord(NodeId.of("m2"), new NodeRecord(NodeState.ACTIVE, 70, "m2:1", Optional.empty(), Tags.NONE));
-      EarlierRelease.installView(transaction, KEYS);
+      ChangeLogGap.installView(transaction, KEYS);
     });
     others.change(NodeId.of("m3"));
     n1.advance(SOON);

@@ -17,7 +17,7 @@ final class StoredViews {
   private final Map<Long, MembershipChange> joins = new HashMap<>();
   private final Map<Long, MembershipChange> departures = new HashMap<>();
   private MembershipView latest = MembershipView.NONE;
-  /** Whether some changes are unknown, such as those that an earlier release made without logging them. */
+  /** Whether some changes are unknown, because the change log lacks them. */
   private boolean hasGap;
   private long lastIncarnation;
   private Optional<DamagedValueException> damage = Optional.empty();

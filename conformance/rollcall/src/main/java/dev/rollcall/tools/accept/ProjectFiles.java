@@ -117,7 +117,7 @@ public final class ProjectFiles {
     List<String> accepted = Files.exists(file) ? TextFile.lines(file) : kinds();
     return MessageRow.of(Map.of("Kinds", kinds().stream().filter(kind -> !accepted.contains(kind))
         .map(kind -> TlcMessage.warning(
-            kind + " is a new kind of stored key; test it beside earlier releases with .ci/run released"))
+            kind + " is a new kind of stored key; test it beside the previous release with .ci/run released"))
         .toList()));
   }
 

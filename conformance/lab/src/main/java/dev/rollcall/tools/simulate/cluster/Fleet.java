@@ -192,8 +192,8 @@ public final class Fleet {
   }
 
   /**
-   * Gives each new process a simulated application, which runs on simulated threads. Earlier releases do not support
-   * this.
+   * Gives each new process a simulated application, which runs on simulated threads. Only the current build
+   * supports this.
    */
   public void runApplications(long seed) {
     applications = Optional.of(new FleetApplications(this, seed));

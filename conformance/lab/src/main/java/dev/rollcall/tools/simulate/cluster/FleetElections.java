@@ -117,8 +117,6 @@ public final class FleetElections {
   /** Returns the fence of each election that the process leads. */
   public Map<ActorId, Fence> fences(FleetMember member) {
     Map<ActorId, Fence> fences = new TreeMap<>();
-    // Keep a reference to the member. In earlier releases its getters may block on the store, and the process may die
-    // during the call.
     ClusterMember process = member.api();
     List.copyOf(of(member)).forEach(election -> process.election(election.value()).fence()
         .ifPresent(fence -> fences.put(election, fence)));

@@ -36,9 +36,7 @@ public final class HeartbeatRateCheck {
 
   private void check(FleetMember member, FaultyStore.Change change) {
     Bytes key = fleet.keys().heartbeat(member.node());
-    // Earlier releases have this fault, and cannot be changed.
-    if (Objects.equals(change.before().get(key), change.after().get(key)) || !member.isRunning()
-        || !member.simulated().build().isCurrent()) {
+    if (Objects.equals(change.before().get(key), change.after().get(key)) || !member.isRunning()) {
       return;
     }
     Duration now = fleet.time().now();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A version of Rollcall that simulated processes can run: the current build or an earlier release. */
+/** A version of Rollcall that simulated processes can run: the current build or the previous release. */
 @FunctionalInterface
 public interface MemberBuild {
   Started start(Assembly assembly);
@@ -25,7 +25,7 @@ public interface MemberBuild {
     return Protocol.standard();
   }
 
-  /** Returns false for an earlier release, whose listeners need not get the events that are promised today. */
+  /** Returns false for the previous release, to which the checks of internal state and transactions do not apply. */
   default boolean isCurrent() {
     return true;
   }

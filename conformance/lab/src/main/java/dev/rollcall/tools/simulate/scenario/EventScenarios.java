@@ -65,7 +65,7 @@ final class EventScenarios extends Script {
       member();
       dropChangeLog();
     }, () -> {
-      // The log goes on after its gap, as it does after a change by a member of an earlier release.
+      // The log goes on after its gap.
       dropChangeLog();
       member();
     });

@@ -83,7 +83,7 @@ public final class ScheduleSteps {
       case REQUEST -> each(entry, FleetMember::isRunning,
           member -> member.request(() -> member.simulated().request(entry.request())));
       case PLACE_ACTOR ->
-          each(entry, FleetMember::isRunning, member -> call(member, Method.PLACE, entry, ScheduleSteps::place));
+          each(entry, FleetMember::isRunning, member -> call(member, Method.PLACE, entry, Actors::place));
       case CALL_API -> each(entry, FleetMember::isRunning, member -> {
         SimulatedProcess process = member.simulated();
         process.inBackground(() -> applications().call(process, (int) entry.number()));
@@ -131,14 +131,6 @@ public final class ScheduleSteps {
     Application application = member.simulated().application();
     member.request(application == null ? () -> direct.accept(member.api().actors(), entry.actor())
         : () -> application.call(method, new Name(false, entry.actor()), member.node()));
-  }
-
-  private static void place(Actors actors, ActorId actor) {
-    try {
-      actors.place(actor);
-    } catch (UnsupportedOperationException e) {
-      // The process runs an earlier release, which has no place().
-    }
   }
 
   /**

@@ -2,9 +2,9 @@ package dev.rollcall.protocol.schema;
 
 import dev.rollcall.store.Transaction;
 
-/** Writes to a store like a release that predates the change log. */
-public final class EarlierRelease {
-  private EarlierRelease() {}
+/** Leaves a gap in the change log, which stored data may have. */
+public final class ChangeLogGap {
+  private ChangeLogGap() {}
 
   /** Creates a new view without a change log entry. */
   public static void installView(Transaction transaction, Keys keys) {
