@@ -19,6 +19,8 @@ import java.util.TreeMap;
  *   <li>the primary, for actors whose host has failed or has released them. It keeps retrying those that get no node.
  *       It calls the strategy even if no node accepts actors, and then ignores an exception.
  *   <li>a leaving member, for its own actors. Those that get no node within a poll interval are left to the primary.
+ *       If the strategy has omitted an actor, the leave stops waiting for the primary after two poll intervals without
+ *       a move.
  *   <li>a member that {@linkplain ClusterMember.Builder#rebalance rebalances} its actors. It understates its own load,
  *       may ask several times about one actor, and does not follow every choice.
  *   <li>the member on which {@link Actors#place} is called. If the strategy throws for the actor, the future fails with
@@ -41,7 +43,7 @@ public interface PlacementStrategy {
    * Chooses a node for each actor. Omit actors that no node can currently accept. A late result is still applied to the
    * actors that need to move, provided that the member is still primary in the same term.
    *
-   * @param candidates the actors that need a host; never empty
+   * @param candidates the actors that need a host; at least one, and at most 500
    * @param loads the nodes that accept actors, each with its number of actors; may be empty
    * @return the new node for each actor to move; omitted actors stay where they are
    */

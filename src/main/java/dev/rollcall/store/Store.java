@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Stores are thread-safe. Each {@link Transaction} may be used by one thread at a time. An implementation may
  * block up to its timeout, but must not call a member that uses it.
+ *
+ * <p>A wrapper of a store should forward {@link #beginSpeculative}, and its transactions {@link ReadView#prefetch}.
+ * Otherwise transactions take more round trips.
  */
 public interface Store extends AutoCloseable {
 
