@@ -9,9 +9,8 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
 import java.util.Locale;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 
 /** The directory and the child processes of a run. Closing it kills the processes and deletes the stores' data. */
 public final class Workspace implements AutoCloseable {
@@ -57,10 +56,8 @@ public final class Workspace implements AutoCloseable {
     proxy.close();
     Path data = directory.resolve("data");
     if (Files.exists(data)) {
-      try (Stream<Path> files = Files.walk(data)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
+      try {
+        PathUtils.deleteDirectory(data);
       } catch (IOException e) {
         System.err.println("Cannot delete " + data + ": " + e);
       }

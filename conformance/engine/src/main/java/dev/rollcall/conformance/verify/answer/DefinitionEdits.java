@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.verify.answer;
 
+import com.github.difflib.DiffUtils;
 import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.Manifest;
@@ -7,7 +8,6 @@ import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.report.Git;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -94,29 +94,10 @@ final class DefinitionEdits {
         .toList();
   }
 
-  /** Returns the lines that were removed or added. It omits a longest common subsequence of the two versions. */
+  /** Returns the lines that were removed or added. */
   private static Stream<String> difference(List<String> old, List<String> now) {
-    // The number of lines that the rest of the old version, from i, has in common with the rest of the new one, from j.
-    int[][] common = new int[old.size() + 1][now.size() + 1];
-    for (int i = old.size() - 1; i >= 0; i--) {
-      for (int j = now.size() - 1; j >= 0; j--) {
-        common[i][j] =
-            old.get(i).equals(now.get(j)) ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
-      }
-    }
-    List<String> lines = new ArrayList<>();
-    int i = 0;
-    int j = 0;
-    while (i < old.size() || j < now.size()) {
-      if (i < old.size() && common[i + 1][j] == common[i][j]) {
-        lines.add("  - " + old.get(i++));
-      } else if (j < now.size() && common[i][j + 1] == common[i][j]) {
-        lines.add("  + " + now.get(j++));
-      } else {
-        i++;
-        j++;
-      }
-    }
-    return lines.stream();
+    return DiffUtils.diff(old, now).getDeltas().stream().flatMap(delta -> Stream.concat(
+        delta.getSource().getLines().stream().map(line -> "  - " + line),
+        delta.getTarget().getLines().stream().map(line -> "  + " + line)));
   }
 }
