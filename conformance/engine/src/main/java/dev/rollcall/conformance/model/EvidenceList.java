@@ -73,7 +73,7 @@ public final class EvidenceList {
     }
     try {
       List<String> lines =
-          TextFile.readLeniently(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+          TextFile.readSource(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
       long items = lines.stream().filter(line -> LINE.matcher(line).matches() && line.split(" ").length == 2).count();
       return lines.isEmpty() || lines.contains(HEADER.strip()) || 2 * items > lines.size();
     } catch (IOException e) {

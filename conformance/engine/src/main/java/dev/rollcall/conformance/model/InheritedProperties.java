@@ -72,7 +72,7 @@ final class InheritedProperties {
   static List<String> removedFrom(String config, Path specDir) throws IOException {
     Set<String> added = new HashSet<>();
     for (MatchResult request : REQUEST.matcher(config).results().toList()) {
-      String module = TextFile.readLeniently(specDir.resolve(request.group(2) + ".tla"));
+      String module = TextFile.readSource(specDir.resolve(request.group(2) + ".tla"));
       THEOREM_ONWARDS.matcher(module).results().flatMap(theorems -> CONJUNCT.matcher(theorems.group()).results())
           .map(conjunct -> new Conclusion(conjunct.group(2), !conjunct.group(1).isEmpty()))
           .filter(property -> property.isInheritedBy(request)).forEach(property -> added.add(property.line()));

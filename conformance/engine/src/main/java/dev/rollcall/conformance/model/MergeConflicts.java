@@ -87,7 +87,7 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
         conflicts.stream().allMatch(Conflict::isGenerated) ? conflicts.stream().map(Conflict::file).toList()
             : List.of();
     for (Path file : files) {
-      Sides text = Sides.of(TextFile.readLeniently(file));
+      Sides text = Sides.of(TextFile.read(file));
       if (file.equals(specDir.resolve(Claims.FILE).normalize())) {
         Claims.writeMerged(specDir, text.ours, text.theirs);
       } else {
@@ -135,7 +135,7 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
 
   private Optional<Conflict> conflictIn(Path file) {
     try {
-      String text = TextFile.readLeniently(file);
+      String text = TextFile.readSource(file);
       List<Integer> markers = TextFile.conflictMarkers(text);
       return markers.isEmpty() ? Optional.empty()
           : Optional.of(new Conflict(file, markers.get(0), isGenerated(file, Sides.of(text))));

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.mutate;
 import dev.rollcall.conformance.model.BadManifestException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
+import dev.rollcall.conformance.tlc.SyntaxErrors;
 import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ record Mutation(Path source, String what, String in, String line, String replace
     Map<String, String> fields = new HashMap<>();
     List<String> lines;
     try {
-      lines = TextFile.readLeniently(file).lines().toList();
+      lines = TextFile.readSource(file).lines().toList();
     } catch (IOException e) {
       throw new BadManifestException(file, "cannot be read: " + e);
     }
@@ -63,6 +64,9 @@ record Mutation(Path source, String what, String in, String line, String replace
         throw new BadManifestException(file, "line " + (i + 1) + ": expected one each of What:, In:, and Drop: or "
             + "Replace: with With:, found '" + lines.get(i) + "'");
       }
+      if (!parts[0].equals("What") && SyntaxErrors.invalidLine(lines.get(i)).isPresent()) {
+        throw new BadManifestException(file, "line " + (i + 1) + ": " + TextFile.NOT_UTF_8);
+      }
     }
     boolean drops = fields.keySet().equals(Set.of("What", "In", "Drop"));
     if (!drops && !fields.keySet().equals(Set.of("What", "In", "Replace", "With"))) {
@@ -73,7 +77,7 @@ record Mutation(Path source, String what, String in, String line, String replace
         throw new BadManifestException(file, field + ": is empty");
       }
     }
-    return new Mutation(file, fields.get("What"), fields.get("In"),
+    return new Mutation(file, TextFile.printable(fields.get("What")), fields.get("In"),
         fields.get(drops ? "Drop" : "Replace"), drops ? "" : fields.get("With"));
   }
 

@@ -2,6 +2,7 @@ package dev.rollcall.conformance.prove;
 
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.GeneratedModule;
+import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
@@ -38,7 +39,7 @@ public final class TemporaryModule {
       if (run.overlayDir().isPresent()) {
         try (DirectoryStream<Path> modules = Files.newDirectoryStream(run.overlayDir().get(), "*.tla")) {
           for (Path module : modules) {
-            files.put(directory.resolve(String.valueOf(module.getFileName())), TextFile.readLeniently(module));
+            files.put(directory.resolve(String.valueOf(module.getFileName())), TextFile.readSource(module));
           }
         }
       }
@@ -55,10 +56,7 @@ public final class TemporaryModule {
         return work.apply(
             run.withRootModule(name).withOverlay(directory).withConfigFile(config).withMessages(message -> {}));
       } finally {
-        for (Path file : files.keySet()) {
-          Files.deleteIfExists(file);
-        }
-        Files.delete(directory);
+        Tlc.delete(directory);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write a temporary module", e);

@@ -174,7 +174,7 @@ public final class GitHubActions {
     private Optional<Place> find(List<Path> files, String line) throws IOException {
       Pattern wanted = Pattern.compile(line);
       for (Path file : files) {
-        List<String> lines = TextFile.readLeniently(file).lines().toList();
+        List<String> lines = TextFile.readSource(file).lines().toList();
         for (int i = 0; i < lines.size(); i++) {
           if (wanted.matcher(lines.get(i)).find()) {
             return Optional.of(place(file, i + 1));

@@ -22,7 +22,7 @@ public final class PlusCal {
   public static Optional<String> adviceFor(Path module) {
     String text;
     try {
-      text = TextFile.readLeniently(module);
+      text = TextFile.readSource(module);
     } catch (IOException e) {
       // The parser's own message covers a file that cannot be read.
       return Optional.empty();

@@ -3,14 +3,17 @@ package dev.rollcall.conformance.tlc;
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
 import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Internal: describes a syntax error of a module or a configuration with a location, a cause and a remedy. */
 public final class SyntaxErrors {
@@ -53,7 +56,7 @@ public final class SyntaxErrors {
   /** Returns the error as a merge conflict if its line in the module is a conflict marker, and otherwise as it is. */
   public static SpecError orConflict(SpecError error, Path module) {
     try {
-      return TextFile.conflictMarkers(TextFile.readLeniently(module)).contains(error.line())
+      return TextFile.conflictMarkers(TextFile.readSource(module)).contains(error.line())
           ? at(module.toFile().getName(), error.line(), 0, TextFile.CONFLICT) : error;
     } catch (IOException e) {
       return error;
@@ -63,7 +66,7 @@ public final class SyntaxErrors {
   /** Reports a file in which no module begins. The parser skips all text before a module, and then crashes. */
   public static Optional<SpecError> withoutModule(Path file) {
     try {
-      return withoutModule(file.toFile().getName(), TextFile.decodeLeniently(Files.readAllBytes(file)));
+      return withoutModule(file.toFile().getName(), TextFile.decodeSource(Files.readAllBytes(file)));
     } catch (IOException e) {
       // The parser's own message covers a file that cannot be read.
       return Optional.empty();
@@ -80,6 +83,33 @@ public final class SyntaxErrors {
     return Optional.of(at(file, 1, 0, problem));
   }
 
+  /** Reports the first string with invalid bytes in a module that parses. All such strings would look alike to TLC. */
+  public static Optional<SpecError> invalidString(Path module) {
+    try {
+      String text = TextFile.readSource(module);
+      List<String> code = isInvalid(text) ? ModuleOutline.of(text).code() : List.of();
+      return IntStream.rangeClosed(1, code.size()).filter(line -> isInvalid(code.get(line - 1))).boxed().findFirst()
+          .map(line -> at(module.toFile().getName(), line, 0, TextFile.NOT_UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + module, e);
+    }
+  }
+
+  /** Returns the first line with invalid bytes outside comments, in a configuration or a fragment of a module. */
+  public static Optional<Integer> invalidLine(String text) {
+    return !isInvalid(text) ? Optional.empty()
+        : ConfigFile.tokens(text).stream().filter(token -> isInvalid(token.group())).findFirst()
+            .map(token -> lineOf(token, text));
+  }
+
+  private static boolean isInvalid(String text) {
+    return text.indexOf(TextFile.INVALID) >= 0;
+  }
+
+  private static int lineOf(MatchResult token, String text) {
+    return (int) text.substring(0, token.end()).lines().count();
+  }
+
   private static String unreadable(String details) {
     Matcher code = CODE.matcher(details);
     if (!code.find()) {
@@ -87,7 +117,9 @@ public final class SyntaxErrors {
     }
     int character = Integer.parseInt(code.group(1));
     String before = details.substring(code.end());
-    if (before.startsWith("\\\"")) {
+    if (character == TextFile.INVALID) {
+      return TextFile.NOT_UTF_8;
+    } else if (before.startsWith("\\\"")) {
       return character == '\n' || character == '\r' ? "the line ends inside a string. Close it with \""
           : name(character) + " is not allowed at this place in a string. Remove it, or correct the \\ before it";
     }
@@ -95,18 +127,20 @@ public final class SyntaxErrors {
   }
 
   /**
-   * Reports a conflict marker or the first lexical error of a configuration. TLC treats such an error as the end of the
-   * file, and silently ignores the properties after it.
+   * Reports a conflict marker, invalid bytes outside comments, or the first lexical error of a configuration. TLC
+   * treats a lexical error as the end of the file, and silently ignores the properties after it.
    */
   public static Optional<SpecError> inConfiguration(String file, String text) {
-    return conflictInConfiguration(file, text).or(() -> lexicalErrorInConfiguration(file, text));
+    return conflictInConfiguration(file, text)
+        .or(() -> invalidLine(text).map(line -> at(file, line, 0, TextFile.NOT_UTF_8)))
+        .or(() -> lexicalErrorInConfiguration(file, text));
   }
 
   /** Ignores a marker in a comment, because no token begins there. */
   private static Optional<SpecError> conflictInConfiguration(String file, String text) {
     List<Integer> markers = TextFile.conflictMarkers(text);
     return markers.isEmpty() ? Optional.empty()
-        : ConfigFile.tokens(text).stream().map(token -> (int) text.substring(0, token.end()).lines().count())
+        : ConfigFile.tokens(text).stream().map(token -> lineOf(token, text))
             .filter(markers::contains).findFirst().map(line -> at(file, line, 0, TextFile.CONFLICT));
   }
 

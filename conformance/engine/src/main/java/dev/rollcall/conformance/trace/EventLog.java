@@ -5,7 +5,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Map;
@@ -56,10 +55,6 @@ public final class EventLog implements Iterator<TraceState>, AutoCloseable {
         ahead = text.isBlank() ? Optional.empty() : Optional.of(parse(text));
       }
       return true;
-    } catch (CharacterCodingException e) {
-      // The decoder reads ahead, so the exact line is not known.
-      throw new TraceFormatException(name + ": not UTF-8 text, in line " + (line + 1)
-          + " or later. Save it as UTF-8, or as UTF-16 with a byte order mark", e);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot continue reading " + name, e);
     }

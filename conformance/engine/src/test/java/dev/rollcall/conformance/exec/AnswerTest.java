@@ -8,6 +8,7 @@ import dev.rollcall.conformance.exec.Answer.MalformedException;
 import dev.rollcall.conformance.trace.ItfLine;
 import dev.rollcall.conformance.trace.RandomDamage;
 import dev.rollcall.conformance.trace.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,12 @@ class AnswerTest {
   void a_byte_order_mark_and_a_carriage_return_are_ignored() throws MalformedException {
     assertThat(parse("\uFEFF" + LINE + "\r")).isEqualTo(parse(LINE));
     assertThat(parse(LINE).state().orElseThrow()).containsEntry("n", Value.of(-7));
+  }
+
+  @Test
+  void a_latin_1_string_is_rejected() {
+    assertThatThrownBy(() -> Answer.parse(LINE.getBytes(StandardCharsets.ISO_8859_1)))
+        .isInstanceOf(MalformedException.class).hasMessage("not UTF-8 text; write it as UTF-8");
   }
 
   @ParameterizedTest

@@ -77,7 +77,7 @@ class ConfigurationsTest {
   }
 
   @Test
-  void a_configuration_inherits_the_properties_of_theorems_without_hypotheses() {
+  void a_configuration_inherits_the_properties_of_theorems_without_hypotheses() throws IOException {
     String base = "SPECIFICATION Spec\n\\* INHERITS THEOREMS OF Claims\nINVARIANT I\n";
     door.with("Base.cfg", base).with("Claims.tla", "---- MODULE Claims ----", "THEOREM Spec => []I",
         "THEOREM Named == Spec =>", "  /\\ [] J", "\\* /\\ []Hidden", "  /\\ P (* note *)",
@@ -92,6 +92,34 @@ class ConfigurationsTest {
 
     door.replacing("Base.cfg", base, whole);
     assertThat(Configurations.in(door.directory()).incompleteBase("Less.cfg")).isEmpty();
+  }
+
+  @Test
+  void a_configuration_with_a_latin_1_comment_inherits_properties_but_is_not_rewritten() throws IOException {
+    door.with("Claims.tla", "---- MODULE Claims ----", "THEOREM Spec => []I", "====");
+    Files.writeString(door.file("Base.cfg"), "\\* INHERITS THEOREMS OF Claims\n\\* café\n",
+        StandardCharsets.ISO_8859_1);
+    Configurations all = Configurations.in(door.directory());
+
+    assertThat(all.text("Base.cfg")).endsWith("INVARIANT I\n");
+    assertThatThrownBy(() -> all.incompleteBase("Base.cfg"))
+        .hasMessage(door.file("Base.cfg") + ":2:7: not UTF-8 text. Open the file, and save it as UTF-8");
+  }
+
+  @Test
+  void a_latin_1_string_in_a_derived_configuration_is_refused_at_its_own_line() throws IOException {
+    Path file = Files.createDirectories(door.file("configs")).resolve("Latin.cfgs");
+    Files.writeString(file, """
+        CONFIG Good EXTENDS Small \\* café
+          CONSTANTS MaxUses = 1 \\* "café"
+        CONFIG Bad EXTENDS Small
+          CONSTANTS Clients = {"é", "ë"}
+        """, StandardCharsets.ISO_8859_1);
+    Configurations all = Configurations.in(door.directory());
+
+    assertThat(all.text("Good.cfg")).contains("MaxUses = 1");
+    assertThatThrownBy(() -> all.text("Bad.cfg"))
+        .hasMessageEndingWith("Latin.cfgs: line 4: syntax error: not UTF-8 text. Open the file, and save it as UTF-8");
   }
 
   @Test

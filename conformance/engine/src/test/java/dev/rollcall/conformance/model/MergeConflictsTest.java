@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.report.Git;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -124,6 +125,15 @@ class MergeConflictsTest {
     file(TRACE, (CONFLICT + "both\n" + CONFLICT).replace("\n", "\r\n")).apply();
     conflicts.resolveGenerated();
     assertThat(spec.resolve(TRACE)).hasContent("ours\nboth\nours");
+  }
+
+  @Test
+  void a_file_with_invalid_bytes_is_not_rewritten() throws Exception {
+    byte[] bytes = (CONFLICT + "café\n").getBytes(StandardCharsets.ISO_8859_1);
+    Path file = Files.write(spec.resolve(TRACE), bytes);
+    assertThatThrownBy(conflicts::resolveGenerated)
+        .hasMessage(file + ":6:4: not UTF-8 text. Open the file, and save it as UTF-8");
+    assertThat(file).hasBinaryContent(bytes);
   }
 
   @Test

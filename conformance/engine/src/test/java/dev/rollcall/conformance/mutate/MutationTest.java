@@ -7,7 +7,9 @@ import dev.rollcall.conformance.model.BadManifestException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.tlc.SyntaxErrors;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,6 +66,26 @@ class MutationTest {
     Mutation file = read("What:  It goes wrong: badly.", "", "In:  Take", "Drop:   /\\ free  ");
     assertThat(file).isEqualTo(
         new Mutation(temp.resolve("M.m.mutant"), "It goes wrong: badly.", "Take", "/\\ free", ""));
+  }
+
+  @Test
+  void a_mutant_file_may_have_latin_1_in_its_prose_but_not_in_a_string() throws IOException {
+    String text = "What: A \"café\".\nIn: Take\nReplace: /\\ free\nWith: /\\ TRUE \\* \"café\"\n";
+    Path file = Files.writeString(temp.resolve("M.m.mutant"), text, StandardCharsets.ISO_8859_1);
+    assertThat(Mutation.read(file).what()).isEqualTo("A \"caf\uFFFD\".");
+
+    Files.writeString(file, text.replace("TRUE \\*", "name ="), StandardCharsets.ISO_8859_1);
+    assertThatThrownBy(() -> Mutation.read(file)).isInstanceOf(BadManifestException.class)
+        .hasMessageEndingWith("M.m.mutant: line 4: not UTF-8 text. Open the file, and save it as UTF-8");
+  }
+
+  @Test
+  void a_mutated_module_keeps_the_invalid_strings_of_the_original() throws IOException {
+    Path module = Files.writeString(temp.resolve("M.tla"), String.join("\n", MODULE).replace("== 1", "== \"é\""),
+        StandardCharsets.ISO_8859_1);
+    Files.writeString(module,
+        replace("Take", "/\\ free", "").applyTo(ModuleFiles.definition(temp, "M", "Take").orElseThrow()));
+    assertThat(SyntaxErrors.invalidString(module).orElseThrow().message()).startsWith("M.tla, line 2");
   }
 
   @Test

@@ -135,8 +135,7 @@ class ItfMalformedTest {
             .getBytes(StandardCharsets.ISO_8859_1));
     assertThatThrownBy(() -> ItfReader.readAll(file))
         .isInstanceOf(TraceFormatException.class)
-        .hasMessageContaining("latin.itf.json")
-        .hasMessageContaining("not UTF-8");
+        .hasMessageEndingWith("latin.itf.json:1:35: not UTF-8 text. Open the file, and save it as UTF-8");
   }
 
   @Test

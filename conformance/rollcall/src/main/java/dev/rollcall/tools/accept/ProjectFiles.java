@@ -80,7 +80,9 @@ public final class ProjectFiles {
   private Map<Path, String> texts(Scope scope) throws IOException {
     Map<Path, String> texts = new LinkedHashMap<>(DefaultConfigurations.of(specDir, scope.selected()));
     Configurations configurations = Configurations.in(specDir);
-    scope.selected().models().forEach(model -> texts.putAll(configurations.incompleteBase(model.cfg())));
+    for (Manifest.Model model : scope.selected().models()) {
+      texts.putAll(configurations.incompleteBase(model.cfg()));
+    }
     texts.putAll(footprints(scope));
     Path index = specDir.resolveSibling(TraceIndex.FILE);
     // A directory given with --traces gets no index. The index lists all systems, whatever the scope.
@@ -135,7 +137,7 @@ public final class ProjectFiles {
     List<Path> written = new ArrayList<>();
     for (Map.Entry<Path, String> text : texts(Scope.of(names, Manifest.read(specDir), specDir)).entrySet()) {
       Path file = text.getKey();
-      if (!Files.exists(file) || !TextFile.readLeniently(file).equals(text.getValue())) {
+      if (!Files.exists(file) || !TextFile.readSource(file).equals(text.getValue())) {
         written.add(Files.writeString(file, text.getValue()));
       }
     }

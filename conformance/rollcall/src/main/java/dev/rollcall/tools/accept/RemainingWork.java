@@ -50,7 +50,7 @@ public final class RemainingWork {
   private static Set<String> words(List<Path> files) throws IOException {
     Set<String> words = new HashSet<>();
     for (Path file : files) {
-      words.addAll(List.of(TextFile.readLeniently(file).split("\\W+")));
+      words.addAll(List.of(TextFile.readSource(file).split("\\W+")));
     }
     return words;
   }

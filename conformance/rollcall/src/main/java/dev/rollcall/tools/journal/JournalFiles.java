@@ -11,7 +11,6 @@ import dev.rollcall.tools.operate.JournalSnapshot;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.ArrayList;
@@ -199,8 +198,6 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
           line = lines.readLine();
           number++;
         } while (line != null && line.isBlank());
-      } catch (CharacterCodingException e) {
-        throw new BadLineException(path + " is not UTF-8 text. Give the output of scripts/rollcall journal", e);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

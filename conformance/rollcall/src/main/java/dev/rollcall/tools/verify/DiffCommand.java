@@ -94,7 +94,7 @@ final class DiffCommand implements Callable<Integer> {
         SpecVersion repository = SpecVersion.temporary();
         Progress progress = Workspace.progress("diff", 1)) {
       Path module = isFile ? Path.of(base) : earlier.directory().resolve(root + ".tla");
-      String text = TextFile.readLeniently(module).replaceFirst("(----\\s*MODULE\\s+)\\w+", "$1" + root);
+      String text = TextFile.readSource(module).replaceFirst("(----\\s*MODULE\\s+)\\w+", "$1" + root);
       TlcRun old = TlcRun.of(module, model.configFile());
       String name = model.specDir().relativize(model.configFile().toAbsolutePath()).toString();
       Path cfg = old.specDir().resolve(name.equals(root + ".cfg") ? old.rootModule() + ".cfg" : name);

@@ -8,6 +8,7 @@ import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -44,6 +45,16 @@ class OwnSpecTest {
   private CommandRun run(String command, String... more) {
     return CommandRun
         .of(Stream.concat(Stream.of(command, "--spec", spec.toString()), Stream.of(more)).toArray(String[]::new));
+  }
+
+  @Test
+  void a_log_with_a_latin_1_string_is_refused_with_its_line() throws IOException {
+    Files.writeString(log, UP + UP.replace("\"a\"", "\"é\""), StandardCharsets.ISO_8859_1);
+
+    CommandRun run = run("validate", log.toString());
+
+    assertThat(run.err()).contains("run.jsonl:2:35: not UTF-8 text. Open the file, and save it as UTF-8");
+    assertThat(run.exit()).isEqualTo(2);
   }
 
   @ParameterizedTest
@@ -202,7 +213,7 @@ class OwnSpecTest {
 
     CommandRun run = validate(lines, "--limit", "charsPerState=100");
 
-    assertThat(run.err()).contains("run.jsonl:2: the line has more than 100 characters", "--limit charsPerState=N");
+    assertThat(run.err()).contains("run.jsonl:2:35: the line has more than 100 characters", "--limit charsPerState=N");
     assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(validate(lines, "--limit", "charsPerState=" + (199 + UP.length())).exit()).isZero();
     assertThat(CommandRun.of("validate", "--limit", "charsPerState=10", log.toString()).err())

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code check}, {@code prove} and {@code diff} with {@code --spec FILE.tla} and {@code --library}. */
 @Tag("slow")
@@ -293,6 +295,24 @@ class SingleModuleTest {
     expect(run("prove"), 0, "Ring");
     CommandRun diff = run("diff", spec);
     assertThat(diff.exit()).as(diff.err()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "verify", "prove", "diff"})
+  void every_command_refuses_a_latin_1_string(String command) throws IOException {
+    Path earlier = write("earlier/Ring.tla", RING);
+    Object[] arguments = command.equals("diff") ? new Object[] {command, earlier} : new Object[] {command};
+    Files.writeString(spec, RING.replace("x # 5", "\"é\" = \"ë\""), StandardCharsets.ISO_8859_1);
+
+    expect(run(arguments), 2, "Ring.tla, line 10", "save it as UTF-8");
+  }
+
+  @Test
+  void diff_refuses_a_latin_1_string_in_the_earlier_version() throws IOException {
+    Path earlier = Files.writeString(write("earlier/Ring.tla", ""), RING.replace("x # 5", "\"é\" = \"ë\""),
+        StandardCharsets.ISO_8859_1);
+
+    expect(run("diff", earlier), 2, "Ring.tla, line 10", "save it as UTF-8");
   }
 
   @Test

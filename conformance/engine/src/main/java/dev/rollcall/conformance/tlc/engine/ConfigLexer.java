@@ -3,13 +3,8 @@ package dev.rollcall.conformance.tlc.engine;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
 import dev.rollcall.conformance.tlc.SyntaxErrors;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.Reader;
+import java.io.StringReader;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import tla2sany.parser.SimpleCharStream;
@@ -25,9 +20,9 @@ import tla2sany.parser.TokenMgrError;
 final class ConfigLexer {
   private ConfigLexer() {}
 
-  static Optional<SpecError> error(String name, Path config) {
+  static Optional<SpecError> error(String name, String text) {
     TLAplusParserTokenManager lexer =
-        new TLAplusParserTokenManager(new SimpleCharStream(upToLastToken(config), 1, 1), TLAplusParserConstants.SPEC);
+        new TLAplusParserTokenManager(new SimpleCharStream(upToLastToken(text)), TLAplusParserConstants.SPEC);
     try {
       Token token = lexer.getNextToken();
       while (token.kind != TLAplusParserConstants.EOF) {
@@ -40,15 +35,8 @@ final class ConfigLexer {
     }
   }
 
-  private static InputStream upToLastToken(Path config) {
-    try {
-      byte[] bytes = Files.readAllBytes(config);
-      // In this encoding, the offset of a character is that of its byte.
-      String text = new String(bytes, StandardCharsets.ISO_8859_1);
-      int end = ConfigFile.tokens(text).stream().mapToInt(MatchResult::end).max().orElse(0);
-      return new ByteArrayInputStream(bytes, 0, end);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + config, e);
-    }
+  private static Reader upToLastToken(String text) {
+    int end = ConfigFile.tokens(text).stream().mapToInt(MatchResult::end).max().orElse(0);
+    return new StringReader(text.substring(0, end));
   }
 }

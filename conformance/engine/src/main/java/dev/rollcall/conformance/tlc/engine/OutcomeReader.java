@@ -184,7 +184,7 @@ public final class OutcomeReader {
     for (PropertyFormulas formulas : temporal) {
       TlcRun alone =
           TlcRun.of(run.specDir(), run.rootModule(),
-              LoadedSpec.checkingOnly(formulas.property(), run.configFile(), spec.scratch()))
+              LoadedSpec.checkingOnly(formulas.property(), run, spec.scratch()))
               .withWorkers(run.workers()).withLibrary(run.libraries().toArray(Path[]::new))
               .withProgress(reached -> recorder.enterPhase(String.format(Locale.ROOT,
                   "violated, checking %s alone, %,d states", formulas.property(), reached.distinct())));

@@ -37,7 +37,7 @@ final class SourceText {
 
   private List<String> read(String module) {
     try {
-      return TextFile.readLeniently(files.resolve(module, true).toPath()).lines().map(SourceText::withoutTabs).toList();
+      return TextFile.readSource(files.resolve(module, true).toPath()).lines().map(SourceText::withoutTabs).toList();
     } catch (IOException e) {
       return List.of();
     }

@@ -1,5 +1,7 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.SyntaxErrors;
 import dev.rollcall.conformance.tlc.engine.LoadedSpec.MissingFile;
 import java.io.File;
 import java.io.IOException;
@@ -81,6 +83,14 @@ public final class SpecFiles implements FilenameToStream {
   /** Returns the non-standard modules resolved so far, by file name. */
   public Map<String, Path> found() {
     return Map.copyOf(found);
+  }
+
+  /** Throws if a module that the parser has read has a string with invalid bytes. */
+  public void refuseInvalidStrings() {
+    found.values().stream().sorted().flatMap(module -> SyntaxErrors.invalidString(module).stream()).findFirst()
+        .ifPresent(error -> {
+          throw new SpecErrorException(error);
+        });
   }
 
   private synchronized Path standardModule(String fileName) {

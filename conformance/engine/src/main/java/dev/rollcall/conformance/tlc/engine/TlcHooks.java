@@ -90,7 +90,7 @@ public final class TlcHooks {
 
     private static String text(InputStream source) throws IOException {
       try (source) {
-        return TextFile.decodeLeniently(source.readAllBytes());
+        return TextFile.decodeSource(source.readAllBytes());
       }
     }
   }
