@@ -12,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class EncodingTest {
   }
 
   @Test
+  @Tag("slow")
   void a_distributed_run_refuses_a_latin_1_string() throws IOException {
     TlcRun run = run(MODULE, ISO_8859_1, CONFIG, UTF_8);
     assertThat(Specs.error(Distributed.check(TlcCluster.ofProcesses().of(run))).message())
