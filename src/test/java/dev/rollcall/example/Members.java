@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 
 /** Starts members with short leases, so that failovers in tests are fast. */
 final class Members {
@@ -29,13 +30,7 @@ final class Members {
   }
 
   /** Polls until the fence is present, and returns it. */
-  static Fence await(Supplier<Optional<Fence>> fence) throws InterruptedException {
-    for (long began = System.nanoTime(); System.nanoTime() - began < 60e9; Thread.sleep(5)) {
-      Optional<Fence> found = fence.get();
-      if (found.isPresent()) {
-        return found.get();
-      }
-    }
-    throw new AssertionError("no fence after 60 s");
+  static Fence await(Supplier<Optional<Fence>> fence) {
+    return Awaitility.await("there is a fence").until(fence::get, Optional::isPresent).orElseThrow();
   }
 }

@@ -2,13 +2,13 @@ package dev.rollcall.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.NodeId;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
@@ -147,7 +147,7 @@ class PatternExamplesTest {
       for (long tick : List.of(1L, 2L)) {
         for (ClusterMember member : List.of(n1, n2)) {
           PatternExamples.oncePerTick(member, store, tick, fence -> runs.add(tick));
-          Await.until("it is free", () -> member.election("lock-nightly").leader().join().isEmpty());
+          await("it is free").until(() -> member.election("lock-nightly").leader().join().isEmpty());
         }
       }
       assertThat(runs).containsExactly(1L, 2L);
@@ -163,7 +163,7 @@ class PatternExamplesTest {
         runs.add("failed");
         throw new NoClassDefFoundError("a test's failure");
       });
-      Await.until("it is free", () -> member.election("lock-nightly").leader().join().isEmpty());
+      await("it is free").until(() -> member.election("lock-nightly").leader().join().isEmpty());
       PatternExamples.oncePerTick(member, cluster.store(), 1, fence -> runs.add("repeated"));
       assertThat(runs).containsExactly("failed", "repeated");
     }

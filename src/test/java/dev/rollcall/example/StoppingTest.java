@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -77,9 +76,7 @@ class StoppingTest {
   @Tag("realtime")
   void on_sigterm_the_member_leaves_before_the_store_is_closed(String example) throws Exception {
     try (ChildJvm child = ChildJvm.start(Main.class, example)) {
-      while (child.isAlive() && !child.lastLine().equals("joined")) {
-        LockSupport.parkNanos(1_000_000);
-      }
+      child.await("joined");
       assertThat(child.output()).containsExactly("joined");
       List<String> output = child.terminate();
       assertThat(output).containsExactly("joined", "closes the store, n1 has left: true");

@@ -1,6 +1,7 @@
 package dev.rollcall.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
@@ -8,7 +9,6 @@ import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.memory.MemoryStore;
 import io.micrometer.core.instrument.Gauge;
@@ -43,7 +43,7 @@ class ActorMetersTest {
     ClusterMember member =
         with.apply(ClusterMember.builder("orders", NodeId.of(node), store).hostsActors(true)).start();
     members.add(member);
-    Await.result(member.join());
+    member.join().get(1, TimeUnit.MINUTES);
     return member;
   }
 
@@ -60,14 +60,14 @@ class ActorMetersTest {
   void the_metrics_count_actor_activations_and_actors_handed_over_to_other_nodes() throws Exception {
     ClusterMember n1 = measured(builder -> builder.config(LONG_LEASE));
     for (int i = 0; i < 5; i++) {
-      Await.result(n1.actors().activate(ActorId.of("a" + i)));
+      n1.actors().activate(ActorId.of("a" + i)).get(1, TimeUnit.MINUTES);
     }
     assertThat(registry.get("rollcall.steps").tags("action", "ActivateActor", "result", "performed").timer().count())
         .isEqualTo(5);
     ClusterMember n2 = join("n2", builder -> builder.config(LONG_LEASE));
-    Await.result(n1.actors().move(ActorId.of("a0"), n2.node()));
+    n1.actors().move(ActorId.of("a0"), n2.node()).get(1, TimeUnit.MINUTES);
     assertThat(moved("HandOverActors")).isEqualTo(1);
-    Await.result(n1.leave());
+    n1.leave().get(1, TimeUnit.MINUTES);
     assertThat(moved("HandOverActors")).isEqualTo(5);
   }
 
@@ -84,11 +84,11 @@ class ActorMetersTest {
     }));
     join("n2", builder -> builder);
     assertThat(registry.get("rollcall.actors.start.failures").counter().count()).isZero();
-    Await.result(n1.actors().activate(ActorId.of("cart")).exceptionally(failure -> 0L));
-    Await.until("it is moved", () -> registry.find("rollcall.actors.moved").counters().stream()
+    n1.actors().activate(ActorId.of("cart")).exceptionally(failure -> 0L).get(1, TimeUnit.MINUTES);
+    await("it is moved").until(() -> registry.find("rollcall.actors.moved").counters().stream()
         .anyMatch(counter -> counter.count() > 0));
     assertThat(moved("MigrateActors")).isEqualTo(1);
-    Await.until("the failure is counted", () -> registry.get("rollcall.actors.start.failures").counter().count() > 0);
+    await("the failure is counted").until(() -> registry.get("rollcall.actors.start.failures").counter().count() > 0);
     assertThat(registry.get("rollcall.actors.start.failures").counter().count()).isEqualTo(1);
   }
 
@@ -97,7 +97,7 @@ class ActorMetersTest {
     measured(builder -> builder).election("reports").whileLeading(() -> {
       throw new IllegalStateException("injected failure");
     });
-    Await.until("it is counted", () -> registry.get("rollcall.elections.job.failures").counter().count() > 0);
+    await("it is counted").until(() -> registry.get("rollcall.elections.job.failures").counter().count() > 0);
   }
 
   @Test
@@ -108,8 +108,8 @@ class ActorMetersTest {
     lock.acquireAsync().cancel(false);
     held.close();
     // Another thread may record the wait and hold times after the lock calls have returned.
-    Await.until("three waits and the hold are recorded",
-        () -> registry.find("rollcall.locks.wait").timers().stream().mapToLong(Timer::count).sum() >= 3
+    await("three waits and the hold are recorded")
+        .until(() -> registry.find("rollcall.locks.wait").timers().stream().mapToLong(Timer::count).sum() >= 3
             && registry.find("rollcall.locks.hold").timers().stream()
                 .anyMatch(timer -> timer.totalTime(TimeUnit.NANOSECONDS) > 0));
 
@@ -124,16 +124,16 @@ class ActorMetersTest {
     ClusterMember n1 = measured(builder -> builder);
     // Locks are excluded from the election gauges, because applications often use many lock names.
     assertThat(n1.lock("order-1").acquire().isHeld()).isTrue();
-    Await.result(n1.election("reports").campaign());
-    Await.until("the election has a gauge", () -> registry.find("rollcall.elections.leader").gauge() != null);
+    n1.election("reports").campaign().get(1, TimeUnit.MINUTES);
+    await("the election has a gauge").until(() -> registry.find("rollcall.elections.leader").gauge() != null);
     Gauge reports = registry.get("rollcall.elections.leader").tags("node", "n1", "election", "reports").gauge();
     assertThat(registry.get("rollcall.elections.leader").gauges()).containsExactly(reports);
     assertThat(reports.value()).isEqualTo(1);
-    Await.result(n1.election("reports").resign());
+    n1.election("reports").resign().get(1, TimeUnit.MINUTES);
     assertThat(reports.value()).isZero();
     int many = MemberGauges.MAX_ELECTIONS + 20;
     for (int i = 0; i < many; i++) {
-      Await.result(n1.election("e" + i).campaign());
+      n1.election("e" + i).campaign().get(1, TimeUnit.MINUTES);
     }
     MeterRegistry late = new SimpleMeterRegistry();
     meters.bindTo(late);

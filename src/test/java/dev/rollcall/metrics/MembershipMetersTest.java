@@ -2,12 +2,12 @@ package dev.rollcall.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.memory.MemoryStore;
 import io.micrometer.core.instrument.Meter;
@@ -49,7 +49,7 @@ class MembershipMetersTest {
   }
 
   private void join() throws Exception {
-    Await.result(member.join());
+    member.join().get(1, TimeUnit.MINUTES);
   }
 
   private RequiredSearch find(String name) {
@@ -79,7 +79,7 @@ class MembershipMetersTest {
     assertThat(gauge("rollcall.member.state", "state", "active")).isEqualTo(1);
     assertThat(gauge("rollcall.member.state", "state", "left")).isZero();
     assertThat(gauge("rollcall.member.primary")).isEqualTo(1);
-    Await.until("the member is healthy", () -> gauge("rollcall.member.healthy") == 1);
+    await("the member is healthy").until(() -> gauge("rollcall.member.healthy") == 1);
     assertThat(gauge("rollcall.member.complaint", "code", "lease_over")).isZero();
     assertThat(gauge("rollcall.member.settled")).isEqualTo(1);
     assertThat(gauge("rollcall.store.reachable")).isEqualTo(1);
@@ -110,9 +110,9 @@ class MembershipMetersTest {
       assertThat(gauge("rollcall.member.complaint", "code", code.name().toLowerCase(Locale.ROOT))).isZero();
     }
     try (ClusterMember other = builder().start()) {
-      Await.result(other.join());
+      other.join().get(1, TimeUnit.MINUTES);
       member.join();
-      Await.until("the join waits", () -> gauge("rollcall.member.complaint", "code", "join_waiting") == 1);
+      await("the join waits").until(() -> gauge("rollcall.member.complaint", "code", "join_waiting") == 1);
       assertThat(gauge("rollcall.member.complaint", "code", "paused")).isZero();
     }
   }

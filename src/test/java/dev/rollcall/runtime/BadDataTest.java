@@ -5,6 +5,7 @@ import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
 import static dev.rollcall.runtime.TestMembers.awaitComplaint;
 import static dev.rollcall.runtime.TestMembers.awaitHeartbeats;
 import static dev.rollcall.runtime.TestMembers.plainMember;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,11 +52,11 @@ class BadDataTest {
     Bytes newer = Bytes.of((byte) 1).concat(Bytes.bigEndian(2));
     put(keys.format(), newer);
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
-    assertThatThrownBy(() -> Await.result(n1.join())).hasCauseInstanceOf(UnsupportedFormatException.class);
+    assertThatThrownBy(() -> n1.join().get(1, MINUTES)).hasCauseInstanceOf(UnsupportedFormatException.class);
     assertThat(n1.state()).isEqualTo(NodeState.LEFT);
     assertThat(n1.health().storeReachable()).isTrue();
     put(keys.format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(1)));
-    assertThat(Await.result(n1.join()).size()).isEqualTo(1);
+    assertThat(n1.join().get(1, MINUTES).size()).isEqualTo(1);
   }
 
   @Test
@@ -63,24 +64,24 @@ class BadDataTest {
     ClusterMember n1 = cluster.start("n1", checks).member();
     MembershipConfig odd = LONG_LEASE.withSuccessors(4).withVotes(3);
     ClusterMember n2 = checks.start(plainMember(cluster, "n2").config(odd));
-    assertThatThrownBy(() -> Await.result(n2.join())).hasCauseInstanceOf(SettingsMismatchException.class)
+    assertThatThrownBy(() -> n2.join().get(1, MINUTES)).hasCauseInstanceOf(SettingsMismatchException.class)
         .hasMessageContaining(
             "n2 may not join: it has votes 3 and maxDrift 0.01, but n1 has votes 1 and maxDrift 0.01");
     assertThat(n2.state()).isEqualTo(NodeState.LEFT);
     awaitComplaint(n2, Code.JOIN_FAILED);
     assertThat(n2.health().needsRestart()).isTrue();
-    Await.result(n1.leave());
-    assertThat(Await.result(n2.join()).size()).isEqualTo(1);
+    n1.leave().get(1, MINUTES);
+    assertThat(n2.join().get(1, MINUTES).size()).isEqualTo(1);
   }
 
   @Test
   void a_join_fails_on_a_damaged_node_record_and_names_its_key() {
     put(keys.node(NodeId.of("n2")), GARBAGE);
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
-    assertThatThrownBy(() -> Await.result(n1.join())).hasCauseInstanceOf(DamagedValueException.class)
+    assertThatThrownBy(() -> n1.join().get(1, MINUTES)).hasCauseInstanceOf(DamagedValueException.class)
         .hasMessageContaining("n2");
     ClusterMember n2 = checks.start(plainMember(cluster, "n2"));
-    assertThatThrownBy(() -> Await.result(n2.join())).hasCauseInstanceOf(DamagedValueException.class);
+    assertThatThrownBy(() -> n2.join().get(1, MINUTES)).hasCauseInstanceOf(DamagedValueException.class);
   }
 
   @Test
@@ -89,12 +90,12 @@ class BadDataTest {
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.config(MEDIUM_LEASE))).member();
     ActorId actor = ActorId.of("a");
     put(keys.actors().placement(actor), GARBAGE);
-    assertThatThrownBy(() -> Await.result(n1.actors().activate(actor)))
+    assertThatThrownBy(() -> n1.actors().activate(actor).get(1, MINUTES))
         .hasCauseInstanceOf(DamagedValueException.class);
     StoreFixture.commit(cluster.store(), transaction -> transaction.clear(keys.actors().placement(actor)));
     awaitHeartbeats(cluster, "n1", 4);
     assertThat(n1.actors().runs(actor)).isFalse();
-    assertThat(Await.result(n1.actors().activate(actor))).isPositive();
+    assertThat(n1.actors().activate(actor).get(1, MINUTES)).isPositive();
   }
 
   @Test
@@ -107,7 +108,7 @@ class BadDataTest {
     // Wait for eight heartbeats, so that more than the failure timeout passes.
     awaitHeartbeats(cluster, "n1", 8);
     awaitHeartbeats(cluster, "n2", 2);
-    Await.result(nodes.get(0).member().leave());
+    nodes.get(0).member().leave().get(1, MINUTES);
     assertThat(cluster.awaitPrimary()).isSameAs(nodes.get(1));
   }
 }

@@ -1,6 +1,8 @@
 package dev.rollcall.runtime;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorWorker;
@@ -110,7 +112,7 @@ class BlockedDiagnosticsTest {
 
     assertThat(timeline).containsExactlyInAnyOrder("leaseLost", "worker", "first service", "second service", "lock");
     unblock();
-    Await.result(n1.environment().executors().supervisor().diagnostics.flush());
+    n1.environment().executors().supervisor().diagnostics.flush().get(1, MINUTES);
     assertThat(log.warnings("lease lost")).hasSize(1);
     assertThat(log.warnings("worker failed to close")).hasSize(1);
   }
@@ -206,7 +208,7 @@ class BlockedDiagnosticsTest {
 
     diagnostics.execute(() -> stopAndThrow("line"));
 
-    Await.result(diagnostics.flush());
+    diagnostics.flush().get(1, MINUTES);
     threads.get(0).join();
     assertThat(timeline).containsExactly("line");
   }
@@ -230,9 +232,9 @@ class BlockedDiagnosticsTest {
 
     listener.await("leaseLost");
     unblock();
-    Await.result(closed);
+    closed.get(1, MINUTES);
     assertThat(timeline).containsExactly("leaseLost", "closed");
-    Await.until("its threads have ended", () -> TestMembers.threadNames(member).isEmpty());
+    await("its threads have ended").until(() -> TestMembers.threadNames(member).isEmpty());
   }
 
   @Test
@@ -260,9 +262,9 @@ class BlockedDiagnosticsTest {
 
     Thread closing = new Thread(n1.driver()::close);
     closing.start();
-    Await.until("closing waits or is done", () -> closing.getState() == Thread.State.TIMED_WAITING || total.isDone());
+    await("closing waits or is done").until(() -> closing.getState() == Thread.State.TIMED_WAITING || total.isDone());
     unblock();
 
-    assertThat(Await.result(total)).isEqualTo(100_000);
+    assertThat(total.get(1, MINUTES)).isEqualTo(100_000);
   }
 }

@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,6 +43,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +80,7 @@ class BlockingStagesTest {
       new Row("ClusterMember.leave", "listener", DONE, DONE, CANCELLED,
           test -> {}, test -> test.member.leave()),
       new Row("ClusterMember.resign", "listener", DONE, DONE, CANCELLED,
-          test -> Await.until("it is primary", test.member::isPrimary), test -> test.member.resign()),
+          test -> Awaitility.await("it is primary").until(test.member::isPrimary), test -> test.member.resign()),
       new Row("Actors.activate", "actors", REFUSED, REFUSED, CANCELLED,
           test -> {}, test -> test.actors.activate(ACTOR)),
       new Row("Actors.place", "actors", REFUSED, REFUSED, CANCELLED,
@@ -187,7 +189,7 @@ class BlockingStagesTest {
     CompletableFuture<Void> calledAgain = new CompletableFuture<>();
     request(row, failure -> {
       delivered.complete(new Delivery(Thread.currentThread().getName(), resultOf(failure)));
-      Await.latch(healed);
+      Latches.await(healed);
       calledAgain.completeAsync(() -> {
         callAgain(row);
         return null;
@@ -219,12 +221,12 @@ class BlockingStagesTest {
         ActorId actor = ActorId.of("a" + i);
         retried.add(actors.locate(actor).handle((found, failure) -> {
           allThreadsInStages.countDown();
-          Await.latch(healed);
+          Latches.await(healed);
           return actors.place(actor).join();
         }));
       }
     });
-    Await.latch(allThreadsInStages);
+    Latches.await(allThreadsInStages);
     heal();
 
     retried.forEach(placed -> assertThat(await(placed).host().node()).isEqualTo(member.node()));
@@ -241,12 +243,12 @@ class BlockingStagesTest {
         ActorId actor = ActorId.of("a" + i);
         retried.add(actors.place(actor).exceptionally(failure -> {
           failed.countDown();
-          Await.latch(healed);
+          Latches.await(healed);
           return actors.place(actor).join();
         }));
       }
     });
-    Await.latch(failed);
+    Latches.await(failed);
     heal();
 
     retried.forEach(placed -> assertThat(await(placed).host().node()).isEqualTo(member.node()));
@@ -257,7 +259,7 @@ class BlockingStagesTest {
     ForkJoinPool pool = new ForkJoinPool(1);
     CountDownLatch attached = new CountDownLatch(1);
     Executor workers = task -> pool.execute(() -> {
-      Await.latch(attached);
+      Latches.await(attached);
       task.run();
     });
     try (ClusterMember peer = builder(PEER, store).workers(workers).start()) {
@@ -298,7 +300,7 @@ class BlockingStagesTest {
       }
     });
     if (situation == Situation.OUTAGE && row.onOutage.equals(DONE)) {
-      Await.latch(failedCalls);
+      Latches.await(failedCalls);
       heal();
     }
   }
@@ -314,7 +316,7 @@ class BlockingStagesTest {
     if (!row.thread.equals("listener")) {
       awaitEnd(again);
     } else if (situation != Situation.CLOSE) {
-      assertThatThrownBy(() -> Await.result(again)).hasMessageContaining("waits for a future that completes only");
+      assertThatThrownBy(() -> again.get(1, MINUTES)).hasMessageContaining("waits for a future that completes only");
     }
     awaitOtherRequests("in-the-stage");
   }
@@ -372,7 +374,7 @@ class BlockingStagesTest {
 
   private static <T> T await(CompletableFuture<T> future) {
     try {
-      return Await.result(future);
+      return future.get(1, MINUTES);
     } catch (Exception e) {
       throw new AssertionError("the future has not completed normally", e);
     }

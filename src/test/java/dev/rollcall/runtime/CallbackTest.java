@@ -9,6 +9,7 @@ import static dev.rollcall.runtime.TestMembers.join;
 import static dev.rollcall.runtime.TestMembers.plainMember;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
@@ -55,18 +56,18 @@ class CallbackTest {
   void actors_still_run_if_the_executor_for_application_requests_is_saturated() throws Exception {
     CountDownLatch full = new CountDownLatch(1);
     ThreadPoolExecutor bounded = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(2));
-    bounded.execute(() -> Await.latch(full));
+    bounded.execute(() -> Latches.await(full));
     ClusterMember n1 = cluster.start("n1", checks).member();
     ClusterMember n2 = cluster.start("n2", checks.with(builder -> builder.workers(bounded))).member();
     for (int i = 0; i < 20; i++) {
-      Await.result(n1.actors().activate(ActorId.of("a" + i)));
+      n1.actors().activate(ActorId.of("a" + i)).get(1, TimeUnit.MINUTES);
     }
     n1.close();
-    Await.until("all run", () -> n2.actors().count() == 20);
+    await("all run").until(() -> n2.actors().count() == 20);
     for (int i = 0; i < 20; i++) {
       n2.actors().activate(ActorId.of("b" + i));
     }
-    Await.until("those that it asked for run too", () -> n2.actors().count() == 40);
+    await("those that it asked for run too").until(() -> n2.actors().count() == 40);
     awaitComplaint(n2, Code.EXECUTOR_REFUSING);
     full.countDown();
     awaitHealthy(n2);
@@ -80,13 +81,13 @@ class CallbackTest {
     CountDownLatch occupied = new CountDownLatch(1);
     one.execute(() -> {
       occupied.countDown();
-      Await.latch(new CountDownLatch(1));
+      Latches.await(new CountDownLatch(1));
     });
-    Await.latch(occupied);
+    Latches.await(occupied);
     CompletableFuture<Void> left = n1.leave();
-    Await.until("a task is queued", () -> !one.getQueue().isEmpty());
+    await("a task is queued").until(() -> !one.getQueue().isEmpty());
     assertThat(one.shutdownNow()).as("tasks dropped").isNotEmpty();
-    Await.result(left);
+    left.get(1, TimeUnit.MINUTES);
     assertThat(n1.state()).isEqualTo(NodeState.LEFT);
     join(n1);
   }
@@ -102,7 +103,7 @@ class CallbackTest {
       threads.execute(task);
     }))).member());
     assertThat(fails).as("the first call to the executor still fails").isFalse();
-    Await.result(n1.leave());
+    n1.leave().get(1, TimeUnit.MINUTES);
     threads.shutdown();
   }
 
@@ -111,16 +112,16 @@ class CallbackTest {
     CountDownLatch blocked = new CountDownLatch(1);
     ClusterMember n1 =
         checks.start(plainMember(cluster, "n1").config(SHORT_LEASE).executor(Runnable::run).workers(Runnable::run));
-    checks.listener(n1).onEvent(event -> Await.latch(blocked));
+    checks.listener(n1).onEvent(event -> Latches.await(blocked));
     CompletableFuture<?> joined = n1.join();
     awaitHeartbeats(cluster, "n1", 8);
-    Await.until("the lease is valid", () -> !n1.leaseLeft().isZero());
+    await("the lease is valid").until(() -> !n1.leaseLeft().isZero());
     awaitComplaint(n1, Code.EXECUTOR_REFUSING);
     awaitComplaint(n1, Code.LISTENER_BLOCKED);
     blocked.countDown();
-    Await.result(joined);
+    joined.get(1, TimeUnit.MINUTES);
     assertThat(checks.listener(n1).threads()).doesNotContain("rollcall-" + cluster.name() + "-n1");
-    Await.until("it blocks no more", () -> !n1.health().complainsOf(Code.LISTENER_BLOCKED));
+    await("it blocks no more").until(() -> !n1.health().complainsOf(Code.LISTENER_BLOCKED));
   }
 
   @Test
@@ -133,12 +134,12 @@ class CallbackTest {
       }
     });
     CompletableFuture<Long> activated = n1.actors().activate(A);
-    assertThatThrownBy(() -> Await.result(activated)).hasCauseInstanceOf(NoClassDefFoundError.class);
+    assertThatThrownBy(() -> activated.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(NoClassDefFoundError.class);
     awaitComplaint(n1, Code.LEASE_OVER);
     fails.set(false);
     awaitHealthy(n1);
-    Await.until("the activation with an unknown outcome is retried", () -> n1.actors().runs(A));
-    Await.result(n1.leave());
+    await("the activation with an unknown outcome is retried").until(() -> n1.actors().runs(A));
+    n1.leave().get(1, TimeUnit.MINUTES);
   }
 
   @Test
@@ -161,7 +162,7 @@ class CallbackTest {
     ClusterMember n1 = cluster.start("n1", checks).member();
     ClusterMember n2 = join(checks.start(plainMember(cluster, "n2", link).config(MEDIUM_LEASE)));
     for (int i = 0; i < 10; i++) {
-      Await.result(n1.actors().activate(ActorId.of("a" + i)));
+      n1.actors().activate(ActorId.of("a" + i)).get(1, TimeUnit.MINUTES);
     }
     AtomicBoolean fails = new AtomicBoolean(true);
     link.onCall(call -> {
@@ -170,7 +171,7 @@ class CallbackTest {
       }
     });
     n1.close();
-    Await.until("all run", () -> n2.actors().count() == 10);
+    await("all run").until(() -> n2.actors().count() == 10);
     assertThat(fails).isFalse();
   }
 
@@ -200,7 +201,7 @@ class CallbackTest {
           requests.get().forEach(future -> assertThatThrownBy(() -> future.get(1, TimeUnit.DAYS))
               .isInstanceOf(IllegalStateException.class));
           requests.get().forEach(future -> assertThatThrownBy(future::get).isInstanceOf(IllegalStateException.class));
-          Await.result(n1.actors().locate(A));
+          n1.actors().locate(A).get(1, TimeUnit.MINUTES);
         } catch (Throwable e) {
           failure.set(e);
         }
@@ -208,10 +209,10 @@ class CallbackTest {
       }
     });
     n1.join();
-    Await.latch(returned);
+    Latches.await(returned);
     assertThat(failure.get()).isNull();
     for (CompletableFuture<?> future : requests.get()) {
-      Await.result(future);
+      future.get(1, TimeUnit.MINUTES);
     }
   }
 
@@ -231,7 +232,7 @@ class CallbackTest {
     assertThat(member.state()).isEqualTo(NodeState.ACTIVE);
     assertThat(member.health().complainsOf(Code.THREAD_DEAD)).isFalse();
     dead.start(manual.driver()::run, () -> {});
-    Await.until("it is dead", dead::isDead);
+    await("it is dead").until(dead::isDead);
     assertThat(member.state()).isEqualTo(NodeState.FAILED);
     assertThat(member.health().complaints().get(0).code()).isEqualTo(Code.THREAD_DEAD);
     assertThat(member.health().isHealthy()).isFalse();

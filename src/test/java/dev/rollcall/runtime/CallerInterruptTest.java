@@ -1,6 +1,8 @@
 package dev.rollcall.runtime;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
@@ -46,7 +48,7 @@ class CallerInterruptTest {
   private void startAndClose() {
     start(builder -> builder);
     member.close();
-    Await.until("the member's threads have ended", () -> TestMembers.threadNames(member).isEmpty());
+    await("the member's threads have ended").until(() -> TestMembers.threadNames(member).isEmpty());
   }
 
   private void interruptTargetInTask() {
@@ -86,9 +88,9 @@ class CallerInterruptTest {
         isKept.complete(resignKeepsInterrupt());
       }
     }));
-    Await.result(member.join());
+    member.join().get(1, MINUTES);
     member.leave();
-    assertThat(Await.result(isKept)).isTrue();
+    assertThat(isKept.get(1, MINUTES)).isTrue();
   }
 
   @Test
@@ -110,7 +112,7 @@ class CallerInterruptTest {
     try {
       start(builder -> builder.workers(pool));
       CountDownLatch hasStage = new CountDownLatch(1);
-      pool.execute(() -> Await.latch(hasStage));
+      pool.execute(() -> Latches.await(hasStage));
       CompletableFuture<Boolean> isKept = member.actors().locate(A).thenApply(found -> {
         CompletableFuture<?> next = member.actors().locate(A);
         link.onBegin(Thread.currentThread()::interrupt);
@@ -119,7 +121,7 @@ class CallerInterruptTest {
         return Thread.interrupted();
       });
       hasStage.countDown();
-      assertThat(Await.result(isKept)).isTrue();
+      assertThat(isKept.get(1, MINUTES)).isTrue();
     } finally {
       pool.shutdown();
     }

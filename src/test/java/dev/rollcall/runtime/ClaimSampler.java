@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import dev.rollcall.AwaitilityDefaults;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.protocol.PrimaryFence;
 import java.util.Collection;
@@ -40,7 +41,7 @@ public final class ClaimSampler implements AutoCloseable {
   public void close() {
     stopped = true;
     try {
-      thread.join(Await.TIMEOUT.toMillis());
+      thread.join(AwaitilityDefaults.TIMEOUT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

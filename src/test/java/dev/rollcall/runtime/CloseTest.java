@@ -5,7 +5,9 @@ import static dev.rollcall.runtime.TestMembers.SHORT_LEASE;
 import static dev.rollcall.runtime.TestMembers.join;
 import static dev.rollcall.runtime.TestMembers.plainMember;
 import static dev.rollcall.runtime.TestMembers.threadNames;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
@@ -23,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,9 +60,9 @@ class CloseTest {
         default -> member.join();
       };
       requests.add(future);
-      Await.until("it is done or closed", () -> future.isDone() || closed.getCount() == 0);
+      await("it is done or closed").until(() -> future.isDone() || closed.getCount() == 0);
     }
-    Await.latch(closed);
+    Latches.await(closed);
     requests.add(member.join());
     requests.add(member.leave());
     requests.add(member.resign());
@@ -71,8 +74,7 @@ class CloseTest {
     assertThat(member.leaseLeft()).as(as).isZero();
     assertThat(member.view().size()).as(as).isZero();
     assertThat(member.primary()).as(as).isEmpty();
-    Await.within(Duration.ofSeconds(8), () -> as + ": these threads end: " + threadNames(member),
-        () -> threadNames(member).isEmpty());
+    await(as + ": its threads end").atMost(Duration.ofSeconds(8)).until(() -> threadNames(member), List::isEmpty);
     for (CompletableFuture<?> future : requests) {
       awaitCompletion(future);
     }
@@ -81,7 +83,7 @@ class CloseTest {
 
   private static void awaitCompletion(CompletableFuture<?> future) throws Exception {
     try {
-      Await.result(future);
+      future.get(1, MINUTES);
     } catch (CancellationException | ExecutionException e) {
       assertThat(future).isCompletedExceptionally();
     }
@@ -105,12 +107,12 @@ class CloseTest {
         if (calls.incrementAndGet() == last) {
           inside.countDown();
           if (waits) {
-            Await.latch(closed);
+            Latches.await(closed);
           }
         }
       });
       Thread closer = new Thread(() -> {
-        Await.latch(inside);
+        Latches.await(inside);
         member.close();
         closed.countDown();
       });
@@ -152,7 +154,7 @@ class CloseTest {
       throw new AssertionError("injected failure");
     });
     requests.add(member.leave());
-    Await.latch(thrown);
+    Latches.await(thrown);
     requests.add(member.join());
     requests.add(member.actors().activate(ActorId.of("a")));
     member.close();
@@ -165,7 +167,7 @@ class CloseTest {
   void close_completes_all_futures_while_the_listener_is_blocked() throws Exception {
     ClusterMember member = join(cluster.start("n1", checks.with(builder -> builder.config(SHORT_LEASE))).member());
     CountDownLatch closed = new CountDownLatch(1);
-    checks.listener(member).onEvent(event -> Await.latch(closed));
+    checks.listener(member).onEvent(event -> Latches.await(closed));
     cluster.node("n1").cutOff();
     requests.add(member.leave());
     member.close();
@@ -209,9 +211,9 @@ class CloseTest {
     CountDownLatch closed = new CountDownLatch(1);
     link.onCall(call -> {
       inside.countDown();
-      Await.latch(closed);
+      Latches.await(closed);
     });
-    Await.latch(inside);
+    Latches.await(inside);
     member.close();
     assertThat(listener.events()).contains("deactivated a 1", "leaseLost", "primaryLost n1");
     closed.countDown();
@@ -236,9 +238,9 @@ class CloseTest {
   private ClusterMember primaryWithAnActor(MembershipConfig config) throws Exception {
     ClusterMember member =
         checks.start(plainMember(cluster, "n1", link).config(config).actorListener(listener), listener);
-    Await.result(member.join());
+    member.join().get(1, MINUTES);
     listener.await("primaryElected n1");
-    Await.result(member.actors().activate(ActorId.of("a")));
+    member.actors().activate(ActorId.of("a")).get(1, MINUTES);
     listener.await("activated a 1");
     return member;
   }
@@ -247,7 +249,7 @@ class CloseTest {
   void a_member_that_is_closed_without_leaving_reports_the_failed_state() throws Exception {
     ClusterMember member = cluster.start("n1", checks).member();
     ClusterMember left = cluster.start("n2", checks).member();
-    Await.result(left.leave());
+    left.leave().get(1, MINUTES);
     for (ClusterMember each : List.of(member, left)) {
       each.close();
       assertThat(each.health().isHealthy()).isFalse();
@@ -268,7 +270,7 @@ class CloseTest {
       Duration time = Duration.ofNanos(random.nextInt(50_000_000));
       CountDownLatch closed = new CountDownLatch(1);
       Thread closer = new Thread(() -> {
-        Await.pass(time);
+        LockSupport.parkNanos(time.toNanos());
         member.close();
         closed.countDown();
       });

@@ -3,6 +3,7 @@ package dev.rollcall.runtime;
 import static dev.rollcall.runtime.ElectionRun.NODES;
 import static dev.rollcall.runtime.ElectionRun.TERMS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
@@ -12,6 +13,7 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.store.fdb.ChildJvm;
 import dev.rollcall.store.fdb.FdbCluster;
 import dev.rollcall.store.fdb.FdbStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +48,8 @@ class ElectionOnAnyStoreTest {
 
   private static List<String> inItsOwnProcess(String node, Bytes prefix) throws InterruptedException {
     try (ChildJvm child = ChildJvm.start(ElectionRun.class, prefix.toUtf8(), node)) {
-      while (child.isAlive()) { // The timeout of finish() is too short for the whole run.
-        Thread.sleep(20);
-      }
+      // The timeout of finish() is too short for the whole run.
+      await(node + " exits").atMost(Duration.ofMinutes(10)).until(() -> !child.isAlive());
       return child.finish();
     }
   }

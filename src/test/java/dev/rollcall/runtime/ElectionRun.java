@@ -1,7 +1,10 @@
 package dev.rollcall.runtime;
 
 import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.awaitility.Awaitility.await;
 
+import dev.rollcall.AwaitilityDefaults;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
@@ -11,6 +14,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbCluster;
 import dev.rollcall.store.fdb.FdbStore;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -26,6 +30,7 @@ final class ElectionRun {
 
   /** @param args the key prefix and the node id */
   public static void main(String[] args) throws Exception {
+    AwaitilityDefaults.apply();
     try (Store store = FdbStore.open(FdbCluster.at(Bytes.utf8(args[0])))) {
       run(args[1], store, System.out::println);
     }
@@ -44,12 +49,12 @@ final class ElectionRun {
         .config(LONG_LEASE).settings(SETTINGS).metrics(metrics).start(), output);
     try (ClusterMember member = reporting.api()) {
       for (long term = 0; term < TERMS;) {
-        Await.result(member.join());
-        term = Await.present(node + " is primary", reporting::sample).term();
+        member.join().get(1, MINUTES);
+        term = await(node + " is primary").until(reporting::sample, Optional::isPresent).orElseThrow().term();
         if (term == 1) {
           TestMembers.awaitActive(member, NODES);
         }
-        Await.result(member.leave());
+        member.leave().get(1, MINUTES);
       }
     }
     output.accept("conflicts " + conflicts);

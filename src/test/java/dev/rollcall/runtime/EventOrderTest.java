@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
@@ -91,7 +92,7 @@ class EventOrderTest {
     events.publish("suspected", listener -> isInOrder
         .complete(isCounted.get() || System.nanoTime() - began >= Diagnostics.BRIEF_WAIT.toNanos()));
 
-    assertThat(Await.result(isInOrder)).isTrue();
+    assertThat(isInOrder.get(1, MINUTES)).isTrue();
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
@@ -61,7 +62,7 @@ class FailedBatchTest {
   void the_stages_leave_a_thread_of_the_applications_executor_for_what_they_wait_for(Cause cause) throws Exception {
     start(this::onPool);
     if (cause != Cause.NOT_JOINED) {
-      Await.result(gated.member().join());
+      gated.member().join().get(1, MINUTES);
     }
     if (cause == Cause.OUTAGE) {
       link.cut();
@@ -122,7 +123,7 @@ class FailedBatchTest {
 
     onEachFailure(THREADS, actor -> {
       allRun.countDown();
-      Await.latch(allRun);
+      Latches.await(allRun);
     });
   }
 
@@ -135,7 +136,7 @@ class FailedBatchTest {
           return failure != null;
         })).toList()));
     for (CompletableFuture<Boolean> hasFailed : stages.join()) {
-      assertThat(Await.result(hasFailed)).isTrue();
+      assertThat(hasFailed.get(1, MINUTES)).isTrue();
     }
   }
 
@@ -149,7 +150,7 @@ class FailedBatchTest {
       });
       second.complete(actors.place(OTHER));
     });
-    Await.result(ended);
+    ended.get(1, MINUTES);
   }
 
   private <T> CompletableFuture<T> onServer(Supplier<CompletableFuture<T>> request) {
@@ -167,7 +168,7 @@ class FailedBatchTest {
 
   private void join(UnaryOperator<ClusterMember.Builder> threads) throws Exception {
     start(threads);
-    Await.result(gated.member().join());
+    gated.member().join().get(1, MINUTES);
   }
 
   private void start(UnaryOperator<ClusterMember.Builder> threads) {

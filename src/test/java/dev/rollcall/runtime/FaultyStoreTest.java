@@ -6,7 +6,9 @@ import static dev.rollcall.runtime.TestMembers.awaitActive;
 import static dev.rollcall.runtime.TestMembers.join;
 import static dev.rollcall.runtime.TestMembers.plainMember;
 import static dev.rollcall.runtime.TestMembers.read;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
@@ -84,13 +86,13 @@ class FaultyStoreTest {
     members.forEach(m -> awaitActive(m, MEMBERS));
     for (int turn = 0; turn < TURNS; turn++) {
       ClusterMember member = members.get(random.nextInt(MEMBERS));
-      Await.result(member.leave());
+      member.leave().get(1, MINUTES);
       assertThat(member.isPrimary()).as("%s after leaving; %s", member.node(), repeat).isFalse();
-      Await.result(member.join());
+      member.join().get(1, MINUTES);
     }
     calm.set(true);
     members.forEach(m -> awaitActive(m, MEMBERS));
-    Await.until("all members agree on one primary and on the stored view; " + repeat, () -> {
+    await("all members agree on one primary and on the stored view; " + repeat).until(() -> {
       List<NodeId> primaries = members.stream().filter(ClusterMember::isPrimary).map(ClusterMember::node).toList();
       MembershipView stored = read(cluster.store(), cluster.name(), Registry::view);
       return primaries.size() == 1 && members.stream().allMatch(m -> m.view().equals(stored) && m.health().settled()
@@ -114,7 +116,7 @@ class FaultyStoreTest {
     assertThat(primary.health().settled()).isFalse();
     assertThat(left).isNotDone();
     unsettled.end();
-    Await.result(left);
+    left.get(1, MINUTES);
   }
 
   @Test
@@ -131,7 +133,7 @@ class FaultyStoreTest {
     // The resignation was committed, so another member becomes primary.
     ClusterMember successor = cluster.awaitPrimary().member();
     unsettled.end();
-    Await.until("it knows that it resigned", () -> primary.health().settled()
+    await("it knows that it resigned").until(() -> primary.health().settled()
         && primary.primary().filter(p -> p.node().equals(successor.node())).isPresent());
     assertThat(primary.isPrimary()).as("without a quorum").isFalse();
   }
@@ -154,17 +156,17 @@ class FaultyStoreTest {
         written = true;
       } else if (written && call.name().equals("tryCommit")) {
         committing.countDown();
-        Await.latch(go);
+        Latches.await(go);
       } else if (written && call.name().equals(HookedLink.BEGIN)) {
         link.cut();
       }
     }
 
     void assertClaimsNothing() {
-      Await.latch(committing);
+      Latches.await(committing);
       assertThat(member.isPrimary()).as("claims before its resignation is committed").isFalse();
       go.countDown();
-      Await.until("the step is unsettled", () -> !member.health().settled());
+      await("the step is unsettled").until(() -> !member.health().settled());
       assertThat(member.isPrimary()).as("claims while its resignation is unsettled").isFalse();
       assertThat(member.fence()).isEmpty();
     }

@@ -1,6 +1,7 @@
 package dev.rollcall.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
@@ -34,6 +35,7 @@ class FdbKilledMembersTest {
   private static final int MAX_LIFE_MILLIS = 1_200;
   /** Only ends a wait for something that never happens. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(5);
 
   private final Keys keys = new Keys("test");
   private final PrimaryIntervals claims = new PrimaryIntervals();
@@ -84,12 +86,11 @@ class FdbKilledMembersTest {
     children.put(node, ChildJvm.start(MemberRun.class, prefix.toUtf8(), node, Long.toString(random.nextLong())));
   }
 
-  private void awaitJoin(ChildJvm child, Store store) throws InterruptedException {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (child.isAlive() && child.output().stream().noneMatch(line -> line.startsWith(ReportingMember.JOINED))) {
-      assertThat(System.nanoTime() - end).as("a process joins within %s", TIMEOUT).isNegative();
-      observeFor(20, store);
-    }
+  private void awaitJoin(ChildJvm child, Store store) {
+    await("a process joins").atMost(TIMEOUT).pollInterval(SAMPLE_INTERVAL).until(() -> {
+      history.observe(store);
+      return !child.isAlive() || child.output().stream().anyMatch(line -> line.startsWith(ReportingMember.JOINED));
+    });
   }
 
   private void haltsAfterACommit(String node) throws IOException, InterruptedException {
@@ -122,7 +123,7 @@ class FdbKilledMembersTest {
     long end = System.nanoTime() + Duration.ofMillis(millis).toNanos();
     while (System.nanoTime() - end < 0) {
       history.observe(store);
-      Thread.sleep(5);
+      Thread.sleep(SAMPLE_INTERVAL.toMillis());
     }
   }
 
@@ -130,12 +131,11 @@ class FdbKilledMembersTest {
    * Waits until all nodes are Active and one is primary. This state may be brief, because nodes keep leaving and
    * rejoining.
    */
-  private void awaitRecovery(Store store) throws InterruptedException {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (!hasRecovered(store)) {
-      assertThat(System.nanoTime() - end).as("all are members again within %s", TIMEOUT).isNegative();
-      observeFor(20, store);
-    }
+  private void awaitRecovery(Store store) {
+    await("all are members again").atMost(TIMEOUT).pollInterval(SAMPLE_INTERVAL).until(() -> {
+      history.observe(store);
+      return hasRecovered(store);
+    });
   }
 
   private Optional<String> primary(Store store) {

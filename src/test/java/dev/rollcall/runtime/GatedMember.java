@@ -68,7 +68,7 @@ final class GatedMember implements AutoCloseable {
   CompletableFuture<Void> beginClose() {
     skipsNextWait.set(true);
     CompletableFuture<Void> closed = CompletableFuture.runAsync(member::close, threads.closer());
-    Await.latch(stopped);
+    Latches.await(stopped);
     return closed;
   }
 

@@ -4,6 +4,7 @@ import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
 import static dev.rollcall.runtime.TestMembers.awaitActive;
 import static dev.rollcall.runtime.TestMembers.plainMember;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
@@ -43,7 +44,7 @@ class GivenUpRequestsTest {
 
   private static void assertNotKept(String what, Supplier<CompletableFuture<?>> request) {
     WeakReference<?> future = cancelled(request);
-    Await.until("the future of " + what + " is collected", () -> {
+    await("the future of " + what + " is collected").until(() -> {
       System.gc();
       return future.refersTo(null);
     });

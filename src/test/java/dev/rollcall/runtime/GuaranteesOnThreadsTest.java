@@ -3,7 +3,9 @@ package dev.rollcall.runtime;
 import static dev.rollcall.runtime.TestMembers.SHORT_LEASE;
 import static dev.rollcall.runtime.TestMembers.join;
 import static dev.rollcall.runtime.TestMembers.plainMember;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
@@ -55,7 +57,7 @@ class GuaranteesOnThreadsTest {
         afterInterrupt.run();
       }
     });
-    Await.latch(begun);
+    Latches.await(begun);
     return interrupted;
   }
 
@@ -68,7 +70,7 @@ class GuaranteesOnThreadsTest {
 
     link.pause();
 
-    Await.result(interrupted);
+    interrupted.get(1, MINUTES);
     checks.listener(n1).await("leaseLost");
     link.resume();
   }
@@ -77,7 +79,7 @@ class GuaranteesOnThreadsTest {
   @Tag("slow")
   void a_job_that_is_slow_to_stop_delays_neither_other_jobs_nor_listeners() throws Exception {
     Election reports = reports(cluster.start("n1", checks).member());
-    lead(reports, () -> Await.latch(testEnds));
+    lead(reports, () -> Latches.await(testEnds));
     CompletableFuture<Void> second = lead(reports, () -> {});
     CompletableFuture<Long> lost = new CompletableFuture<>();
     reports.listen(new ElectionListener() {
@@ -89,11 +91,11 @@ class GuaranteesOnThreadsTest {
 
     CompletableFuture<Void> resigned = reports.resign();
 
-    Await.result(second);
-    assertThat(Await.result(lost)).isEqualTo(1);
+    second.get(1, MINUTES);
+    assertThat(lost.get(1, MINUTES)).isEqualTo(1);
     assertThat(resigned).isNotDone();
     testEnds.countDown();
-    Await.result(resigned);
+    resigned.get(1, MINUTES);
   }
 
   @Test
@@ -102,16 +104,16 @@ class GuaranteesOnThreadsTest {
     ClusterMember n2 = cluster.start("n2", checks.with(builder -> builder.hostsActors(true))).member();
     ClusterMember n3 =
         cluster.start("n3", checks.with(builder -> builder.workers(task -> {}).hostsActors(true))).member();
-    Await.result(n2.actors().activate(ActorId.of("a")));
-    Await.result(n2.actors().move(ActorId.of("a"), n3.node()));
-    Await.until("it runs at n3", () -> n3.actors().count() == 1);
-    Await.result(reports(n3).campaign());
+    n2.actors().activate(ActorId.of("a")).get(1, MINUTES);
+    n2.actors().move(ActorId.of("a"), n3.node()).get(1, MINUTES);
+    await("it runs at n3").until(() -> n3.actors().count() == 1);
+    reports(n3).campaign().get(1, MINUTES);
     CompletableFuture<Long> next = reports(n1).campaign();
 
     n3.leave();
 
-    assertThat(Await.result(next)).isEqualTo(2);
-    Await.until("it runs at n2", () -> n2.actors().count() == 1);
+    assertThat(next.get(1, MINUTES)).isEqualTo(2);
+    await("it runs at n2").until(() -> n2.actors().count() == 1);
   }
 
   @Test
@@ -129,8 +131,8 @@ class GuaranteesOnThreadsTest {
 
     n1.join();
 
-    assertThat(Await.result(failed)).containsExactly(true, true, false);
-    Await.until("the earlier campaign has ended", earlier::isDone);
+    assertThat(failed.get(1, MINUTES)).containsExactly(true, true, false);
+    await("the earlier campaign has ended").until(earlier::isDone);
   }
 
   @Test
@@ -175,6 +177,6 @@ class GuaranteesOnThreadsTest {
       });
     }
 
-    assertThat(Await.result(next)).isEqualTo(2);
+    assertThat(next.get(1, MINUTES)).isEqualTo(2);
   }
 }

@@ -7,6 +7,7 @@ import static dev.rollcall.runtime.TestMembers.awaitHealthy;
 import static dev.rollcall.runtime.TestMembers.join;
 import static dev.rollcall.runtime.TestMembers.plainMember;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
@@ -64,7 +65,7 @@ class HealthTest {
     assertThat(n1.isPrimary()).isFalse();
     link.onCall(call -> {});
     awaitHealthy(n1);
-    Await.until("it is primary again", () -> n1.isPrimary());
+    await("it is primary again").until(() -> n1.isPrimary());
   }
 
   @Test
@@ -85,7 +86,7 @@ class HealthTest {
     ClusterMember n1 = joined();
     link.onCall(call -> {
       if (call.name().equals("tryCommit")) {
-        Await.pass(MemberSettings.of(SHORT_LEASE).heartbeatInterval());
+        await().pollDelay(MemberSettings.of(SHORT_LEASE).heartbeatInterval()).until(() -> true);
       }
     });
     awaitComplaint(n1, Code.STORE_SLOW);

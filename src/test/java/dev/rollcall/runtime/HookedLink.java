@@ -100,7 +100,7 @@ public final class HookedLink extends ForwardingStore {
     onCall.accept(new Call(name, Arrays.asList(arguments)));
     CountDownLatch stopped = stop;
     if (stopped != null) {
-      Await.latch(stopped);
+      Latches.await(stopped);
     }
     if (cut) {
       throw StoreUnavailableException.withoutStackTrace("the link to the store is cut");

@@ -28,7 +28,7 @@ final class MemberRun {
   private MemberRun() {}
 
   /** @param args the key prefix, the node id and the random seed */
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws IOException, InterruptedException {
     ReportingMember member = new ReportingMember(FdbStore.open(FdbCluster.at(Bytes.utf8(args[0]))),
         store -> ClusterMember.builder("test", NodeId.of(args[1]), store).config(MEDIUM_LEASE)
             .settings(MemberSettings.of(MEDIUM_LEASE).withRejoinDelay(Duration.ZERO)).start(),
@@ -40,7 +40,7 @@ final class MemberRun {
     member.afterCommit(() -> halt(HALTED, 0));
     member.api().resign();
     // The input is also closed if the parent dies, so the process must not wait forever.
-    Await.pass(Await.TIMEOUT.dividedBy(2));
+    Thread.sleep(30_000);
     halt("no commit succeeded: " + member.api().health(), 1);
   }
 

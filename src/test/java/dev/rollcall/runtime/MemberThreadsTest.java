@@ -1,6 +1,7 @@
 package dev.rollcall.runtime;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.FailureLog;
@@ -35,13 +36,13 @@ class MemberThreadsTest {
     // The supervisor creates threads under its monitor.
     synchronized (supervisor) {
       caller.start();
-      Await.until("the first call waits for its thread", () -> isCreatingThread(caller));
+      await("the first call waits for its thread").until(() -> isCreatingThread(caller));
       executor.execute(hasRun::countDown);
       platform.shutdown().run();
     }
 
     assertThatThrownBy(first::get).hasCauseInstanceOf(RejectedExecutionException.class);
-    Await.latch(hasRun);
+    Latches.await(hasRun);
   }
 
   private static boolean isCreatingThread(Thread caller) {

@@ -8,7 +8,9 @@ import static dev.rollcall.runtime.TestMembers.incarnations;
 import static dev.rollcall.runtime.TestMembers.join;
 import static dev.rollcall.runtime.TestMembers.nodeRecord;
 import static dev.rollcall.runtime.TestMembers.threadNames;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
@@ -76,12 +78,12 @@ class MembersOnAnyStoreTest {
     List<ClusterMember> members = threeMembers(LONG_LEASE);
     checks.listener(members.get(0)).await("joined n3");
     ClusterMember primary = awaitPrimaryAmong(members);
-    Await.result(primary.leave());
+    primary.leave().get(1, MINUTES);
     assertThat(primary.state()).isEqualTo(NodeState.LEFT);
     List<ClusterMember> rest = others(members, primary);
     awaitPrimaryAmong(rest);
     rest.forEach(m -> checks.listener(m).await("left " + primary.node()));
-    assertThat(Await.result(primary.join()).size()).isEqualTo(3);
+    assertThat(primary.join().get(1, MINUTES).size()).isEqualTo(3);
   }
 
   @Test
@@ -98,7 +100,7 @@ class MembersOnAnyStoreTest {
     ClusterMember restarted = joined(id, MEDIUM_LEASE);
     awaitActive(restarted, 3);
     assertThat(nodeRecord(store, restarted).incarnation()).isGreaterThan(incarnation);
-    Await.until("the closed one's threads end", () -> threadNames(restarted).size() <= 3);
+    await("the closed one's threads end").until(() -> threadNames(restarted).size() <= 3);
   }
 
   @Test
@@ -143,7 +145,7 @@ class MembersOnAnyStoreTest {
   void a_primary_that_resigns_is_replaced_and_stays_a_member() throws Exception {
     List<ClusterMember> members = threeMembers(LONG_LEASE);
     ClusterMember former = awaitPrimaryAmong(members);
-    Await.result(former.resign());
+    former.resign().get(1, MINUTES);
     assertThat(former.isPrimary()).isFalse();
     assertThat(checks.listener(former).events()).contains("primaryLost " + former.node());
     awaitPrimaryAmong(others(members, former));

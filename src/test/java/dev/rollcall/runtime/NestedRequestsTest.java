@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
@@ -29,7 +30,7 @@ class NestedRequestsTest {
 
   @BeforeEach
   void join() throws Exception {
-    Await.result(member.join());
+    member.join().get(1, MINUTES);
   }
 
   @AfterEach
@@ -39,7 +40,7 @@ class NestedRequestsTest {
 
   @Test
   void a_final_callback_can_read_the_leader() throws Exception {
-    Await.result(start(OTHER));
+    start(OTHER).get(1, MINUTES);
     member.close();
 
     assertThat(leaderAtClose).isCompletedWithValue(Optional.empty());
@@ -53,22 +54,22 @@ class NestedRequestsTest {
     CountDownLatch answered = new CountDownLatch(count);
     try (GatedMember other = new GatedMember(builder().placement((candidates, loads) -> {
       allThreadsBusy.countDown();
-      Await.latch(answered);
+      Latches.await(answered);
       return Map.of();
     }))) {
-      Await.result(other.member().join());
+      other.member().join().get(1, MINUTES);
       Actors requests = other.member().actors();
       other.whileSuspended(() -> {
         requests.place(OTHER);
         IntStream.range(0, count).forEach(i -> requests.locate(OTHER).thenRun(() -> {
           allThreadsBusy.countDown();
-          Await.latch(allThreadsBusy);
+          Latches.await(allThreadsBusy);
           assertThat(requests.locate(OTHER)).succeedsWithin(Duration.ofSeconds(20));
           answered.countDown();
         }));
       });
 
-      Await.latch(answered);
+      Latches.await(answered);
     }
   }
 

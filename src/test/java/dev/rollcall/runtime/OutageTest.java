@@ -5,6 +5,7 @@ import static dev.rollcall.runtime.TestMembers.awaitPrimaryAmong;
 import static dev.rollcall.runtime.TestMembers.incarnations;
 import static dev.rollcall.runtime.TestMembers.join;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
@@ -68,7 +69,7 @@ class OutageTest {
   }
 
   private void survive(Store store, Executable beginOutage, Executable endOutage) throws Throwable {
-    Await.until("a new server answers", () -> {
+    await("a new server answers").until(() -> {
       history.observe(store);
       return history.observed() > 0;
     });
@@ -86,7 +87,7 @@ class OutageTest {
       members.forEach(member -> checks.listener(member).clear());
 
       beginOutage.execute();
-      Await.pass(CONFIG.leaseDuration());
+      Thread.sleep(CONFIG.leaseDuration().toMillis());
       repeatFor(CONFIG.failureTimeout().multipliedBy(2), () -> assertThat(members).as("members without a store")
           .noneMatch(ClusterMember::isPrimary).allMatch(member -> member.leaseLeft().isZero()));
       members.forEach(member -> checks.listener(member).await("leaseLost"));
@@ -95,7 +96,7 @@ class OutageTest {
       lateLink.cutOff();
       endOutage.execute();
       checks.listener(members.get(0)).await("leaseRegained");
-      Await.pass(RECONNECT_DELAY);
+      Thread.sleep(RECONNECT_DELAY.toMillis());
       lateLink.heal();
       members.forEach(member -> checks.listener(member).await("leaseRegained"));
       repeatFor(CONFIG.failureTimeout().multipliedBy(2), () -> history.observe(store));

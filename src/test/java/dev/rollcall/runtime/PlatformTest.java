@@ -1,6 +1,7 @@
 package dev.rollcall.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.NodeContext;
@@ -91,7 +92,7 @@ class PlatformTest {
       threads.add(Thread.currentThread());
       return Deadline.NEVER;
     }, () -> {});
-    Await.until("the driver has run", () -> !threads.isEmpty());
+    await("the driver has run").until(() -> !threads.isEmpty());
 
     requireSerial(task -> platform.loop().request(() -> {
       threads.add(Thread.currentThread());
@@ -115,7 +116,7 @@ class PlatformTest {
       return TimeUnit.MILLISECONDS.toNanos(1);
     }, () -> {});
 
-    Await.latch(firings);
+    Latches.await(firings);
   }
 
   /** Otherwise {@code leaseRegained} or a start could overtake the callback that stops the work. */
@@ -167,13 +168,13 @@ class PlatformTest {
     CompletableFuture<Boolean> wasInterrupted = new CompletableFuture<>();
     Thread job = scheduler.start(platform.supervisor().threads("job"), () -> {
       hasStarted.countDown();
-      Await.latch(release);
+      Latches.await(release);
       wasInterrupted.complete(Thread.interrupted());
     });
-    Await.latch(hasStarted);
+    Latches.await(hasStarted);
 
     scheduler.interrupt(job);
-    scheduler.join(wasInterrupted.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+    scheduler.join(wasInterrupted.orTimeout(1, TimeUnit.MINUTES));
 
     assertThat(wasInterrupted).isCompletedWithValue(true);
   }
@@ -184,7 +185,7 @@ class PlatformTest {
     CompletableFuture<Boolean> wasInterrupted = new CompletableFuture<>();
     CountDownLatch hasRun = new CountDownLatch(2);
     platform.listener().execute(() -> {
-      Await.latch(release);
+      Latches.await(release);
       wasInterrupted.complete(Thread.interrupted());
     });
     platform.listener().execute(hasRun::countDown);
@@ -193,8 +194,8 @@ class PlatformTest {
     platform.shutdown().run();
     release.countDown();
 
-    assertThat(Await.result(wasInterrupted)).isFalse();
-    Await.latch(hasRun);
+    assertThat(wasInterrupted.get(1, TimeUnit.MINUTES)).isFalse();
+    Latches.await(hasRun);
   }
 
   /** A lease ends on these clocks. The monotonic one must not follow the wall clock, which may be set back. */
@@ -214,10 +215,10 @@ class PlatformTest {
     for (int i = 0; i < threads; i++) {
       executor.execute(() -> {
         haveStarted.countDown();
-        Await.latch(release);
+        Latches.await(release);
       });
     }
-    Await.latch(haveStarted);
+    Latches.await(haveStarted);
   }
 
   /** Queues tasks behind one that blocks. None of them may begin before it returns. */
@@ -235,7 +236,7 @@ class PlatformTest {
 
     release.countDown();
 
-    Await.until("all tasks have run", () -> order.size() == TASKS);
+    await("all tasks have run").until(() -> order.size() == TASKS);
     assertThat(order).isEqualTo(IntStream.range(0, TASKS).boxed().toList());
     assertThat(threads).hasSize(1);
   }

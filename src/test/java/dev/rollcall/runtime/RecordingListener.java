@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.awaitility.Awaitility;
 
 /** Records each callback as a line such as {@code joined n1}, and detects overlapping callbacks. */
 public final class RecordingListener implements MembershipListener, ActorListener {
@@ -51,7 +52,7 @@ public final class RecordingListener implements MembershipListener, ActorListene
   }
 
   public void await(String event) {
-    Await.until(() -> event + " is delivered; events so far: " + events, () -> events.contains(event));
+    Awaitility.await(event + " is delivered").until(this::events, delivered -> delivered.contains(event));
   }
 
   public void clear() {

@@ -1,8 +1,10 @@
 package dev.rollcall.runtime;
 
 import static dev.rollcall.runtime.TestMembers.threadNames;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
@@ -64,27 +66,27 @@ class RunningMemberTest {
 
   @Test
   void an_active_member_exposes_its_view_and_its_lease_and_its_role_and_its_node_details() throws Exception {
-    assertThat(Await.result(n1.join())).isEqualTo(n1.view());
-    Await.until("it is primary", n1::isPrimary);
+    assertThat(n1.join().get(1, MINUTES)).isEqualTo(n1.view());
+    await("it is primary").until(n1::isPrimary);
     assertThat(n1.state()).isEqualTo(NodeState.ACTIVE);
     assertThat(n1.leaseLeft()).isPositive();
     assertThat(n1.primary().orElseThrow().node()).isEqualTo(N1);
     NodeDetails details = n1.details(N1).orElseThrow();
     assertThat(details.address()).isEqualTo("host:1");
     assertThat(n1.details()).containsOnlyKeys(N1).containsEntry(N1, details);
-    assertThat(Await.result(n1.actors().activate(ActorId.of("a")))).isEqualTo(1);
+    assertThat(n1.actors().activate(ActorId.of("a")).get(1, MINUTES)).isEqualTo(1);
     try (Transaction transaction = store.begin()) {
       n1.fence().orElseThrow().check(transaction);
     }
-    Await.until("it is healthy", () -> n1.health().isHealthy());
+    await("it is healthy").until(() -> n1.health().isHealthy());
   }
 
   @Test
   void a_closed_member_holds_no_role_and_cancels_requests_immediately() throws Exception {
-    Await.result(n1.join());
-    Await.until("it is primary", n1::isPrimary);
+    n1.join().get(1, MINUTES);
+    await("it is primary").until(n1::isPrimary);
     try (ClusterMember n2 = ClusterMember.builder("c", N2, store).start()) {
-      Await.result(n2.join());
+      n2.join().get(1, MINUTES);
       assertThat(n2.details()).containsOnlyKeys(N1, N2);
     }
     n1.close();
@@ -100,10 +102,10 @@ class RunningMemberTest {
 
   @Test
   void closing_a_member_after_it_has_left_the_cluster_does_not_change_its_node_state() throws Exception {
-    Await.result(n1.join());
-    Await.until("it is primary", n1::isPrimary);
+    n1.join().get(1, MINUTES);
+    await("it is primary").until(n1::isPrimary);
     var fence = n1.fence().orElseThrow();
-    Await.result(n1.leave());
+    n1.leave().get(1, MINUTES);
     n1.close();
     assertThat(n1.state()).isEqualTo(NodeState.LEFT);
     try (Transaction transaction = store.begin()) {
@@ -118,24 +120,24 @@ class RunningMemberTest {
 
   @Test
   void member_threads_are_named_daemons_that_end_on_close() throws Exception {
-    Await.result(n1.join());
+    n1.join().get(1, MINUTES);
     for (int i = 0; i < 5; i++) {
-      Await.result(n1.actors().activate(ActorId.of("a" + i)));
+      n1.actors().activate(ActorId.of("a" + i)).get(1, MINUTES);
     }
     // A pooled thread is named after its latest task, which need not be a request.
-    Await.until("a thread is named after actor requests", () -> {
+    await("a thread is named after actor requests").until(() -> {
       n1.actors().locate(ActorId.of("a0")).join();
       return threadNames(n1).contains("rollcall-c-n1-actors");
     });
     assertThat(threadNames(n1)).contains("rollcall-c-n1", "rollcall-c-n1-listener");
     assertThat(threads()).allMatch(Thread::isDaemon);
     n1.close();
-    Await.within(Duration.ofSeconds(5), () -> "these end: " + threads(), () -> threads().isEmpty());
+    await("its threads end").atMost(Duration.ofSeconds(5)).until(() -> threads(), List::isEmpty);
   }
 
   @Test
   void a_joining_node_is_missing_from_the_list_of_member_details_but_can_be_looked_up_by_id() throws Exception {
-    Await.result(n1.join());
+    n1.join().get(1, MINUTES);
     StoreFixture.commit(store, transaction -> Registry.writable(transaction, new Keys("c")).putRecord(N2,
         new NodeRecord(NodeState.JOINING, 9, "host:2", Optional.empty(), Tags.NONE)));
     assertThat(n1.details()).containsOnlyKeys(N1);

@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -151,7 +152,7 @@ class SupervisionTest {
     Set<Thread> blocked = ConcurrentHashMap.newKeySet();
     Runnable block = () -> {
       blocked.add(Thread.currentThread());
-      Await.latch(testEnds);
+      Latches.await(testEnds);
     };
     try (TestCluster cluster = new TestCluster(LONG_LEASE)) {
       ClusterMember member = cluster.start("n1", (builder, store) -> builder.requiredActors(shards(200))
@@ -176,7 +177,7 @@ class SupervisionTest {
       assertThat(blocked).hasSize(256);
       testEnds.countDown();
       locks.forEach(ClusterLock.Held::close);
-      Await.result(left);
+      left.get(1, MINUTES);
     }
   }
 

@@ -1,7 +1,11 @@
 package dev.rollcall.runtime;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.awaitility.Awaitility.await;
+
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
+import dev.rollcall.MemberHealth;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
@@ -14,6 +18,7 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.testkit.TestCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -49,26 +54,28 @@ public final class TestMembers {
 
   /** Joins the member, and returns it after the callbacks of the join have run. */
   public static ClusterMember join(ClusterMember member) throws Exception {
-    Await.result(member.join());
+    member.join().get(1, MINUTES);
     return member;
   }
 
   public static void awaitActive(ClusterMember member, int viewSize) {
-    Await.until(() -> member.node() + " is Active in a view of " + viewSize + ": " + member.health() + member.view(),
-        () -> member.state() == NodeState.ACTIVE && member.view().size() == viewSize && !member.leaseLeft().isZero());
+    await(member.node() + " is Active in a view of " + viewSize)
+        .timeoutMessage(() -> member.health() + " " + member.view())
+        .until(() -> member.state() == NodeState.ACTIVE && member.view().size() == viewSize
+            && !member.leaseLeft().isZero());
   }
 
   static ClusterMember awaitPrimaryAmong(List<ClusterMember> members) {
-    return Await.present("a member is primary", () -> members.stream().filter(ClusterMember::isPrimary).findFirst());
+    return await("a member is primary")
+        .until(() -> members.stream().filter(ClusterMember::isPrimary).findFirst(), Optional::isPresent).orElseThrow();
   }
 
   public static void awaitComplaint(ClusterMember member, Complaint.Code code) {
-    Await.until(() -> member.node() + " reports " + code + ": " + member.health(),
-        () -> member.health().complainsOf(code));
+    await(member.node() + " reports " + code).until(member::health, health -> health.complainsOf(code));
   }
 
   static void awaitHealthy(ClusterMember member) {
-    Await.until(() -> member.node() + " is healthy: " + member.health(), () -> member.health().isHealthy());
+    await(member.node() + " is healthy").until(member::health, MemberHealth::isHealthy);
   }
 
   /** Waits until the node has sent {@code count} more heartbeats. */
@@ -76,7 +83,7 @@ public final class TestMembers {
     LongSupplier counter = () -> read(cluster.store(), cluster.name(),
         registry -> registry.heartbeat(NodeId.of(id)).map(Heartbeat::counter).orElse(0L));
     long target = counter.getAsLong() + count;
-    Await.until(id + " has sent " + count + " heartbeats", () -> counter.getAsLong() >= target);
+    await(id + " has sent " + count + " heartbeats").until(() -> counter.getAsLong() >= target);
   }
 
   /** Returns the stored record of the member's node, or null if there is none. */

@@ -2,6 +2,7 @@ package dev.rollcall.runtime;
 
 import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
 import static dev.rollcall.runtime.TestMembers.incarnations;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ClusterMember;
@@ -40,13 +41,13 @@ class WallClockTest {
     ClusterMember primary = cluster.awaitPrimary().member();
     List<Long> before = incarnations(cluster.store(), members);
     members.forEach(m -> checks.listener(m).clear());
-    Await.pass(MEDIUM_LEASE.failureTimeout().multipliedBy(2));
+    Thread.sleep(MEDIUM_LEASE.failureTimeout().multipliedBy(2).toMillis());
     assertThat(incarnations(cluster.store(), members)).isEqualTo(before);
     members.forEach(m -> assertThat(checks.listener(m).events())
         .noneMatch(event -> event.startsWith("failed") || event.startsWith("primary")));
     assertThat(readings.get()).as("readings of the clock").isPositive();
     // Failover must still work while the wall clocks jump.
-    Await.result(primary.leave());
+    primary.leave().get(1, MINUTES);
     assertThat(cluster.awaitPrimary().member()).isNotSameAs(primary);
   }
 }

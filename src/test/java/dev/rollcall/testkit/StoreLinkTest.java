@@ -1,11 +1,12 @@
 package dev.rollcall.testkit;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import dev.rollcall.runtime.Await;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
@@ -68,7 +69,7 @@ class StoreLinkTest extends StoreContract {
 
     WaitingWrite() {
       thread.start();
-      Await.until("the write waits", () -> thread.getState() == Thread.State.TIMED_WAITING);
+      await("the write waits").until(() -> thread.getState() == Thread.State.TIMED_WAITING);
     }
   }
 
@@ -109,7 +110,7 @@ class StoreLinkTest extends StoreContract {
     assertThat(stored()).isNull();
     assertThat(link.hasHeldTransactions()).isTrue();
     link.heal();
-    assertThat(Await.result(write.interrupted)).isTrue();
+    assertThat(write.interrupted.get(1, MINUTES)).isTrue();
     assertThat(stored()).isEqualTo(VALUE);
     assertThat(link.hasHeldTransactions()).isFalse();
   }
@@ -143,7 +144,7 @@ class StoreLinkTest extends StoreContract {
     assertThatThrownBy(() -> link.begin(SHORT)).isInstanceOf(StoreUnavailableException.class);
     WaitingWrite write = new WaitingWrite();
     link.heal();
-    assertThat(Await.result(write.interrupted)).isFalse();
+    assertThat(write.interrupted.get(1, MINUTES)).isFalse();
     assertThatIllegalArgumentException().isThrownBy(() -> link.slow(Duration.ZERO));
   }
 
@@ -153,7 +154,7 @@ class StoreLinkTest extends StoreContract {
     link.hang();
     WaitingWrite write = new WaitingWrite();
     link.close();
-    assertThatThrownBy(() -> Await.result(write.interrupted)).hasCauseInstanceOf(StoreUnavailableException.class);
+    assertThatThrownBy(() -> write.interrupted.get(1, MINUTES)).hasCauseInstanceOf(StoreUnavailableException.class);
     assertThatThrownBy(watch::join).hasCauseInstanceOf(StoreUnavailableException.class);
     assertThatIllegalStateException().isThrownBy(link::begin);
     assertThatIllegalStateException().isThrownBy(link::heal);

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
 import dev.rollcall.Election;
 import dev.rollcall.NodeId;
-import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.Latches;
 import dev.rollcall.status.StatusReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,7 +47,7 @@ class TestClusterTest {
 
   private void stuckInApplication() {
     entered.countDown();
-    Await.latch(released);
+    Latches.await(released);
   }
 
   private static ActorListener onActivated(Consumer<ActorId> callback) {
@@ -69,7 +70,7 @@ class TestClusterTest {
    */
   private void assertUnsettledBecause(String... parts) {
     cluster.setTimeout(SHORT);
-    Await.until(() -> "a timeout names " + List.of(parts) + ": " + cluster, () -> {
+    await("a timeout names " + List.of(parts)).timeoutMessage(cluster::toString).until(() -> {
       try {
         cluster.awaitSettled();
         return false;
@@ -138,7 +139,7 @@ class TestClusterTest {
             (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
     List<TestNode> others = cluster.start(2);
     TestNodeTest.retry(() -> host.member().actors().activate(CART));
-    Await.latch(entered);
+    Latches.await(entered);
     others.get(0).cutOff();
     others.get(1).crash();
     assertUnsettledBecause("timed out after 50 ms waiting until the cluster has settled: ",
@@ -189,14 +190,14 @@ class TestClusterTest {
             (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
     TestNodeTest.retry(() -> host.member().actors().activate(CART));
     host.member().election("job").whileLeading(() -> TimeUnit.DAYS.sleep(1));
-    Await.latch(entered);
+    Latches.await(entered);
     List<TestNode> others = cluster.start(2);
     others.get(0).hang();
     others.get(1).pause();
     // The test needs a hanging store call, and a paused node sends no heartbeats, so start a call explicitly.
     others.get(1).member().actors().locate(CART);
     cluster.observe().link().hang();
-    Await.until("calls hang", () -> others.stream().allMatch(node -> node.link().hasHeldTransactions()));
+    await("calls hang").until(() -> others.stream().allMatch(node -> node.link().hasHeldTransactions()));
     assertThat(threads()).isNotEmpty();
     cluster.close();
     assertThat(threads()).isEmpty();
@@ -209,7 +210,7 @@ class TestClusterTest {
       entered.countDown();
       end.join();
     });
-    Await.latch(entered);
+    Latches.await(entered);
     cluster.setTimeout(SHORT);
     try {
       assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class).hasMessageContaining("-n1-job is ")

@@ -1,8 +1,10 @@
 package dev.rollcall.testkit;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
@@ -12,7 +14,6 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.StaleFenceException;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.StatusReader;
@@ -47,7 +48,7 @@ class TestNodeTest {
 
   /** Retries a request until it succeeds. A request can fail if the machine stalls for longer than the short lease. */
   static void retry(Supplier<CompletableFuture<?>> request) {
-    Await.until("the request succeeds", () -> request.get().handle((result, failure) -> failure == null).join());
+    await("the request succeeds").until(() -> request.get().handle((result, failure) -> failure == null).join());
   }
 
   private static ClusterMember candidateAndHost(ClusterMember.Builder builder, Store store) {
@@ -65,7 +66,7 @@ class TestNodeTest {
             drained.set(true);
             return CompletableFuture.completedFuture(null);
           }), store));
-      Await.result(node.member().actors().activate(CART));
+      node.member().actors().activate(CART).get(1, MINUTES);
       stable.awaitSettled();
       node.crash();
       ClusterStatus status = new StatusReader(stable.store(), stable.name()).read().orElseThrow();

@@ -2,6 +2,7 @@ package dev.rollcall.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
@@ -47,13 +48,11 @@ class ControlCharactersTest {
   }
 
   @Test
-  void the_address_of_another_process_is_escaped_in_the_reason_for_waiting() throws InterruptedException {
+  void the_address_of_another_process_is_escaped_in_the_reason_for_waiting() {
     try (ClusterMember first = start(); ClusterMember second = start()) {
       first.join().join();
       second.join();
-      while (!second.health().waitingFor().orElse("").contains("address")) {
-        Thread.sleep(10);
-      }
+      await("it waits for the other process").until(() -> second.health().waitingFor().orElse("").contains("address"));
       assertThat(second.health().waitingFor().orElseThrow()).contains("address a\\x0ab");
     }
   }

@@ -1,13 +1,13 @@
 package dev.rollcall.runtime.actors;
 
 import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterMember;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.testkit.TestCluster;
 import java.util.List;
@@ -72,7 +72,7 @@ class ActorExecutorTest {
         }))).member();
     started.complete(member);
     member.actors().activate(ACTORS.get(0)).join();
-    assertThat(Await.result(thrown)).isInstanceOf(IllegalStateException.class);
+    assertThat(thrown.get(1, MINUTES)).isInstanceOf(IllegalStateException.class);
   }
 
   @Test

@@ -6,8 +6,10 @@ import static dev.rollcall.runtime.TestMembers.awaitActive;
 import static dev.rollcall.runtime.TestMembers.join;
 import static dev.rollcall.runtime.TestMembers.plainMember;
 import static dev.rollcall.runtime.TestMembers.threadNames;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
@@ -15,11 +17,12 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.Latches;
 import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.testkit.TestCluster;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -65,8 +68,9 @@ class ActorFactoryOnThreadsTest {
   }
 
   private static void activate(ClusterMember member, String prefix, int count) throws Exception {
-    Await.result(CompletableFuture.allOf(IntStream.range(0, count)
-        .mapToObj(i -> member.actors().activate(ActorId.of(prefix + i))).toArray(CompletableFuture[]::new)));
+    CompletableFuture.allOf(IntStream.range(0, count)
+        .mapToObj(i -> member.actors().activate(ActorId.of(prefix + i))).toArray(CompletableFuture[]::new))
+        .get(1, MINUTES);
   }
 
   @Test
@@ -82,11 +86,11 @@ class ActorFactoryOnThreadsTest {
     }));
     ClusterMember n1 = joined("n1", builder -> builder.actorFactory(this::open).rebalance(false));
     activate(n1, "shard-", 32);
-    Await.until("all are open at n1", () -> open.size() == 32);
+    await("all are open at n1").until(() -> open.size() == 32);
 
     cluster.node("n1").cutOff();
 
-    Await.until("all are open at n2", () -> moved.size() == 32);
+    await("all are open at n2").until(() -> moved.size() == 32);
     assertThat(openTwice).isEmpty();
   }
 
@@ -104,24 +108,24 @@ class ActorFactoryOnThreadsTest {
     }));
     checks.listener(n1).onEvent(event -> {
       if (event.equals("leaseLost")) {
-        Await.latch(end);
+        Latches.await(end);
       }
     });
     join(n1);
     activate(n1, "shard-", 32);
-    Await.until("all are open", () -> open.size() == 32);
+    await("all are open").until(() -> open.size() == 32);
     activate(n1, "slow-", 100);
-    Await.latch(blocked);
+    Latches.await(blocked);
 
     link.pause();
     try {
-      Await.until(() -> "these are closed: " + open, open::isEmpty);
+      await("all are closed").until(() -> open, Set::isEmpty);
     } finally {
       link.resume();
     }
 
     end.countDown();
-    Await.until("all are open again", () -> open.size() == 132);
+    await("all are open again").until(() -> open.size() == 132);
   }
 
   @Test
@@ -146,17 +150,17 @@ class ActorFactoryOnThreadsTest {
       };
     }));
     activate(n1, "shard-", 1_000);
-    Await.until("all are open", () -> open.size() == 1_000);
+    await("all are open").until(() -> open.size() == 1_000);
     assertThat(excessOpens).hasValue(0);
 
     cluster.node("n1").cutOff();
-    Await.latch(closing);
+    Latches.await(closing);
     assertThat(threads).hasSize(CLOSING_THREADS);
     end.countDown();
 
-    Await.until("all are closed", open::isEmpty);
+    await("all are closed").until(open::isEmpty);
     n1.close();
-    Await.until(() -> "these threads end: " + threadNames(n1), () -> threadNames(n1).isEmpty());
+    await("its threads end").until(() -> threadNames(n1), List::isEmpty);
   }
 
   @Test
@@ -168,7 +172,7 @@ class ActorFactoryOnThreadsTest {
       return () -> threads.add("close on " + Thread.currentThread().getName());
     }));
     activate(n1, "shard-", 1);
-    Await.until("it is open", () -> !threads.isEmpty());
+    await("it is open").until(() -> !threads.isEmpty());
 
     n1.close();
     own.shutdown();
@@ -183,7 +187,7 @@ class ActorFactoryOnThreadsTest {
     awaitActive(n1, 2);
 
     for (int i = 0; i < 4; i++) {
-      assertThat(Await.result(n1.actors().place(ActorId.of("shard-" + i))).host().node()).isEqualTo(n2.node());
+      assertThat(n1.actors().place(ActorId.of("shard-" + i)).get(1, MINUTES).host().node()).isEqualTo(n2.node());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.actors;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,9 +13,9 @@ import dev.rollcall.Fence;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.Latches;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.OutcomeUnknownException;
@@ -61,13 +62,13 @@ class ActorsTest {
         reading.countDown();
       }
     });
-    Await.latch(reading);
+    Latches.await(reading);
     for (int i = 0; i < 5_000 && !reader.isDone(); i++) {
       actors.activate(A).join();
       actors.deactivate(A).join();
     }
     done.set(true);
-    Await.result(reader);
+    reader.get(1, MINUTES);
     assertThat(actors.fence(A)).isEmpty();
   }
 

@@ -1,13 +1,15 @@
 package dev.rollcall.runtime.actors;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.NodeId;
-import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.Latches;
 import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.List;
@@ -43,15 +45,15 @@ class StrictHandlerOrderTest {
   }
 
   private CompletableFuture<Void> holdUpFirstHandler(Runnable rest) throws Exception {
-    Await.result(member.join());
-    Await.result(member.actors().activate(CART));
+    member.join().get(1, MINUTES);
+    member.actors().activate(CART).get(1, MINUTES);
     CompletableFuture<Void> handled = worker().thenRun(() -> {
       isHandling.countDown();
-      Await.latch(mayReturn);
+      Latches.await(mayReturn);
       rest.run();
     });
     mayOpen.countDown();
-    Await.latch(isHandling);
+    Latches.await(isHandling);
     return handled;
   }
 
@@ -63,9 +65,9 @@ class StrictHandlerOrderTest {
     IntStream.range(1, 20).forEach(i -> worker().thenRun(() -> served.add(i)));
     mayReturn.countDown();
 
-    Await.until("all are served", () -> served.size() == 20);
+    await("all are served").until(() -> served.size() == 20);
     assertThat(served).isSorted();
-    Await.until("a request no longer waits", () -> worker().isDone());
+    await("a request no longer waits").until(() -> worker().isDone());
   }
 
   @Test
@@ -75,7 +77,7 @@ class StrictHandlerOrderTest {
 
     member.actors().activate(other);
 
-    assertThat(Await.result(member.actors().worker(other, Object.class))).isNotNull();
+    assertThat(member.actors().worker(other, Object.class).get(1, MINUTES)).isNotNull();
     assertThat(first).isNotDone();
   }
 
@@ -83,7 +85,7 @@ class StrictHandlerOrderTest {
   void a_handler_gets_its_own_worker_at_once() throws Exception {
     mayReturn.countDown();
 
-    Await.result(holdUpFirstHandler(() -> assertThat(worker()).isCompleted()));
+    holdUpFirstHandler(() -> assertThat(worker()).isCompleted()).get(1, MINUTES);
   }
 
   @Test
@@ -94,8 +96,8 @@ class StrictHandlerOrderTest {
     behind.set(worker());
     mayReturn.countDown();
 
-    assertThatThrownBy(() -> Await.result(first)).hasCauseInstanceOf(IllegalStateException.class);
-    assertThat(Await.result(behind.get())).isNotNull();
+    assertThatThrownBy(() -> first.get(1, MINUTES)).hasCauseInstanceOf(IllegalStateException.class);
+    assertThat(behind.get().get(1, MINUTES)).isNotNull();
   }
 
   @Test
@@ -103,11 +105,11 @@ class StrictHandlerOrderTest {
     CompletableFuture<Void> first = holdUpFirstHandler(() -> {});
     CompletableFuture<Object> behind = worker();
 
-    Await.result(member.actors().deactivate(CART));
-    assertThatThrownBy(() -> Await.result(behind)).hasCauseInstanceOf(ActorRefusedException.class);
-    Await.result(member.actors().activate(CART));
+    member.actors().deactivate(CART).get(1, MINUTES);
+    assertThatThrownBy(() -> behind.get(1, MINUTES)).hasCauseInstanceOf(ActorRefusedException.class);
+    member.actors().activate(CART).get(1, MINUTES);
 
-    assertThat(Await.result(worker())).isNotNull();
+    assertThat(worker().get(1, MINUTES)).isNotNull();
     assertThat(first).isNotDone();
   }
 
@@ -118,6 +120,6 @@ class StrictHandlerOrderTest {
 
     mayReturn.countDown();
 
-    assertThat(Await.result(isInterrupted)).isFalse();
+    assertThat(isInterrupted.get(1, MINUTES)).isFalse();
   }
 }

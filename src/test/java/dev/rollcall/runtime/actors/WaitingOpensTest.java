@@ -3,13 +3,13 @@ package dev.rollcall.runtime.actors;
 import static dev.rollcall.runtime.actors.Hosts.LEASE;
 import static dev.rollcall.runtime.actors.Hosts.POLL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterObserver;
 import dev.rollcall.Complaint;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.MemberEnvironment;
@@ -119,12 +119,12 @@ class WaitingOpensTest {
 
   /** Starts the requested threads one by one, and returns when each has ended or waits for an incomplete future. */
   private void settle() {
-    Await.until("all threads wait", this::isQuiet);
+    await("all threads wait").until(this::isQuiet);
     for (Runnable task = unstarted.poll(); task != null; task = unstarted.poll()) {
       Thread thread = new Thread(task);
       threads.add(thread);
       thread.start();
-      Await.until("all threads wait", this::isQuiet);
+      await("all threads wait").until(this::isQuiet);
     }
   }
 
@@ -221,7 +221,7 @@ class WaitingOpensTest {
         reply.join();
       };
       settle();
-      Await.until("all opens wait for the reply", () -> reply.getNumberOfDependents() == THREADS);
+      await("all opens wait for the reply").until(() -> reply.getNumberOfDependents() == THREADS);
     }
 
     pass(STALL);

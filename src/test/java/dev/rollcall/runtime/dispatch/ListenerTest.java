@@ -6,14 +6,16 @@ import static dev.rollcall.runtime.TestMembers.awaitHeartbeats;
 import static dev.rollcall.runtime.TestMembers.nodeRecord;
 import static dev.rollcall.runtime.TestMembers.plainMember;
 import static dev.rollcall.runtime.TestMembers.threadNames;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
-import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.Latches;
 import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.testkit.TestCluster;
 import java.time.Duration;
@@ -58,9 +60,9 @@ class ListenerTest {
     ClusterMember n1 = cluster.start("n1", checks).member();
     ClusterMember n2 = cluster.start("n2", checks).member();
     checks.listener(n1).await("joined n2");
-    Await.result(n2.leave());
+    n2.leave().get(1, MINUTES);
     checks.listener(n1).await("left n2");
-    Await.result(n1.leave());
+    n1.leave().get(1, MINUTES);
     checks.listener(n1).await("left n1");
     assertThat(checks.listener(n1).events()).containsSubsequence("primaryElected n1", "viewChanged [n1]", "joined n1",
         "viewChanged [n1, n2]", "joined n2", "viewChanged [n1]", "left n2", "left n1");
@@ -84,16 +86,16 @@ class ListenerTest {
             called.countDown();
           });
           other.start();
-          Await.latch(called);
+          Latches.await(called);
           end(n1, last);
         }
       });
       n1.join();
-      Await.latch(called);
-      Await.until("it is over", () -> last.equals("leave") ? n1.state() == NodeState.LEFT
+      Latches.await(called);
+      await("it is over").until(() -> last.equals("leave") ? n1.state() == NodeState.LEFT
           : threadNames(n1).isEmpty());
       n1.close();
-      Await.until("its threads end", () -> threadNames(n1).isEmpty());
+      await("its threads end").until(() -> threadNames(n1).isEmpty());
     }
   }
 
@@ -110,15 +112,15 @@ class ListenerTest {
   void a_slow_listener_delays_no_heartbeat_and_misses_no_event() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
     CountDownLatch slow = new CountDownLatch(1);
-    checks.listener(n1).onEvent(event -> Await.latch(slow));
+    checks.listener(n1).onEvent(event -> Latches.await(slow));
     CompletableFuture<MembershipView> joined = n1.join();
     awaitHeartbeats(cluster, "n1", 20);
-    Await.until("n1 is primary under a valid lease", () -> n1.isPrimary() && !n1.leaseLeft().isZero());
-    Await.until("the first callback has begun", () -> !checks.listener(n1).events().isEmpty());
+    await("n1 is primary under a valid lease").until(() -> n1.isPrimary() && !n1.leaseLeft().isZero());
+    await("the first callback has begun").until(() -> !checks.listener(n1).events().isEmpty());
     assertThat(joined).as("completes only after its callbacks").isNotDone();
     assertThat(checks.listener(n1).events()).hasSize(1);
     slow.countDown();
-    Await.result(joined);
+    joined.get(1, MINUTES);
     checks.listener(n1).await("joined n1");
     assertThat(checks.listener(n1).hadOverlappingCallbacks()).isFalse();
   }
@@ -139,9 +141,9 @@ class ListenerTest {
     AtomicInteger events = new AtomicInteger();
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
     checks.listener(n1).onEvent(event -> throwers.get(events.getAndIncrement() % throwers.size()).run());
-    Await.result(n1.join());
+    n1.join().get(1, MINUTES);
     awaitHeartbeats(cluster, "n1", 4);
-    Await.result(n1.leave());
+    n1.leave().get(1, MINUTES);
     assertThat(checks.listener(n1).events()).contains("joined n1", "left n1");
     assertThat(events.get()).isGreaterThan(throwers.size());
   }
@@ -164,12 +166,12 @@ class ListenerTest {
       }
     };
     ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE).metrics(metrics));
-    Await.result(n1.join());
+    n1.join().get(1, MINUTES);
     long incarnation = nodeRecord(cluster.store(), n1).incarnation();
     awaitHeartbeats(cluster, "n1", 8);
-    Await.until("n1 is primary", n1::isPrimary);
+    await("n1 is primary").until(n1::isPrimary);
     checks.listener(n1).await("joined n1");
-    Await.result(n1.leave());
+    n1.leave().get(1, MINUTES);
     assertThat(nodeRecord(cluster.store(), n1)).isNull();
     assertThat(incarnation).as("it joined once").isEqualTo(2);
     assertThat(calls.get()).isGreaterThan(10);
@@ -180,18 +182,18 @@ class ListenerTest {
     CountDownLatch dependent = new CountDownLatch(1);
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
     // Block the listener, so that the future cannot complete before the dependent stage is added.
-    checks.listener(n1).onEvent(event -> Await.latch(dependent));
+    checks.listener(n1).onEvent(event -> Latches.await(dependent));
     AtomicReference<String> joinedOn = new AtomicReference<>();
     CompletableFuture<MembershipView> joined = n1.join();
     CompletableFuture<Void> then = joined.thenRun(() -> joinedOn.set(Thread.currentThread().getName()));
     dependent.countDown();
-    Await.result(then);
+    then.get(1, MINUTES);
     assertThat(joinedOn.get()).isEqualTo("rollcall-" + cluster.name() + "-n1-listener");
-    Await.result(n1.leave());
+    n1.leave().get(1, MINUTES);
     // A repeated leave completes immediately, often before the dependent stage is added.
     for (int i = 0; i < 200; i++) {
       AtomicReference<String> answeredOn = new AtomicReference<>();
-      Await.result(n1.leave().thenRun(() -> answeredOn.set(Thread.currentThread().getName())));
+      n1.leave().thenRun(() -> answeredOn.set(Thread.currentThread().getName())).get(1, MINUTES);
       assertThat(answeredOn.get())
           .isIn("rollcall-" + cluster.name() + "-n1-listener", Thread.currentThread().getName());
     }
@@ -202,13 +204,13 @@ class ListenerTest {
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.executor(task -> {
       throw new RejectedExecutionException("injected failure");
     }))).member();
-    Await.result(n1.join());
+    n1.join().get(1, MINUTES);
     checks.listener(n1).await("joined n1");
     CompletableFuture<MembershipView> again = n1.join();
-    Await.result(again);
+    again.get(1, MINUTES);
     cluster.node("n1").cutOff();
     CompletableFuture<Void> left = n1.leave();
     n1.close();
-    assertThatThrownBy(() -> Await.result(left)).isInstanceOf(CancellationException.class);
+    assertThatThrownBy(() -> left.get(1, MINUTES)).isInstanceOf(CancellationException.class);
   }
 }

@@ -4,6 +4,7 @@ import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
@@ -11,7 +12,7 @@ import dev.rollcall.ElectionListener;
 import dev.rollcall.Fence;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.StaleFenceException;
-import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.Latches;
 import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.testkit.TestCluster;
@@ -67,7 +68,7 @@ class ElectionThreadsTest {
         runs.set(false);
       }
     });
-    Await.latch(begun);
+    Latches.await(begun);
     AtomicBoolean ranThen = new AtomicBoolean();
     CompletableFuture<Void> other = reports(1).campaign().thenAccept(term -> ranThen.set(runs.get()));
     member(0).close();
@@ -94,12 +95,12 @@ class ElectionThreadsTest {
         sleep(1);
       }
     });
-    assertThat(Await.result(thrown)).hasMessageContaining("waits for a future");
+    assertThat(thrown.get(1, TimeUnit.MINUTES)).hasMessageContaining("waits for a future");
     CompletableFuture<Long> other = reports(1).campaign();
     assertThatThrownBy(() -> other.get(300, TimeUnit.MILLISECONDS)).as("the job still runs")
         .isInstanceOf(TimeoutException.class);
     released.countDown();
-    assertThat(Await.result(other)).isEqualTo(2);
+    assertThat(other.get(1, TimeUnit.MINUTES)).isEqualTo(2);
   }
 
   @Test
@@ -108,7 +109,7 @@ class ElectionThreadsTest {
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
     reports(0).whileLeading(
         () -> thrown.complete(catchThrowable(() -> member(0).leave().join())));
-    assertThat(Await.result(thrown)).hasMessageContaining("the job of an election");
+    assertThat(thrown.get(1, TimeUnit.MINUTES)).hasMessageContaining("the job of an election");
   }
 
   @Test
@@ -121,13 +122,13 @@ class ElectionThreadsTest {
       begun.countDown();
       mayEnd.join(); // Ignores interrupts.
     });
-    Await.latch(begun);
-    Await.result(reports(0).resign());
+    Latches.await(begun);
+    reports(0).resign().get(1, TimeUnit.MINUTES);
     CompletableFuture<Long> again = reports(0).campaign();
     assertThatThrownBy(() -> again.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
-    assertThat(Await.result(reports(0).leader())).as("so others can lead").isEmpty();
+    assertThat(reports(0).leader().get(1, TimeUnit.MINUTES)).as("so others can lead").isEmpty();
     mayEnd.complete(null);
-    assertThat(Await.result(again)).isEqualTo(2);
+    assertThat(again.get(1, TimeUnit.MINUTES)).isEqualTo(2);
   }
 
   @Test
@@ -137,15 +138,15 @@ class ElectionThreadsTest {
     reports(0).listen(new ElectionListener() {
       @Override
       public void gained(long term) {
-        Await.latch(released);
+        Latches.await(released);
       }
     });
-    Await.result(reports(0).campaign());
-    Await.result(member(0).election("bills").campaign());
+    reports(0).campaign().get(1, TimeUnit.MINUTES);
+    member(0).election("bills").campaign().get(1, TimeUnit.MINUTES);
     CompletableFuture<Void> resigned = reports(0).resign();
     assertThat(resigned).isNotDone();
     released.countDown();
-    Await.result(resigned);
+    resigned.get(1, TimeUnit.MINUTES);
   }
 
   @Test
@@ -158,15 +159,15 @@ class ElectionThreadsTest {
     reports(0).listen(new ElectionListener() {
       @Override
       public void lost(long term) {
-        Await.latch(released);
+        Latches.await(released);
       }
     });
-    Await.result(reports(0).campaign());
+    reports(0).campaign().get(1, TimeUnit.MINUTES);
     Fence old = reports(0).fence().orElseThrow();
     CompletableFuture<Long> other = reports(1).campaign();
     long began = System.nanoTime();
     reports(0).resign();
-    assertThat(Await.result(other)).isEqualTo(2);
+    assertThat(other.get(1, TimeUnit.MINUTES)).isEqualTo(2);
     assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(drain);
     try (Transaction transaction = cluster.store().begin()) {
       assertThatThrownBy(() -> old.check(transaction)).isInstanceOf(StaleFenceException.class);
@@ -184,18 +185,18 @@ class ElectionThreadsTest {
       gained.incrementAndGet();
       return () -> {};
     });
-    Await.until("it is forgotten", () -> {
+    await("it is forgotten").until(() -> {
       System.gc();
       return used.get() == null;
     });
-    Await.until("the other is led, though nothing refers to it", () -> gained.get() == 1);
+    await("the other is led, though nothing refers to it").until(() -> gained.get() == 1);
     assertThat(led.get()).isSameAs(reports(0));
   }
 
   private Election useOnce() throws Exception {
     Election once = member(0).election("once");
-    Await.result(once.campaign());
-    Await.result(once.resign());
+    once.campaign().get(1, TimeUnit.MINUTES);
+    once.resign().get(1, TimeUnit.MINUTES);
     return once;
   }
 
@@ -245,19 +246,19 @@ class ElectionThreadsTest {
       }, task -> new Thread(task).start()));
     }
     for (CompletableFuture<Void> thread : threads) {
-      Await.result(thread);
+      thread.get(1, TimeUnit.MINUTES);
     }
     for (int job = 0; job < jobs.length; job++) {
       Services services = jobs[job];
       for (int member = 0; member < members; member++) {
-        Await.result(job(member, job).resign());
+        job(member, job).resign().get(1, TimeUnit.MINUTES);
       }
-      Await.until("all have ended", () -> services.count() == 0);
+      await("all have ended").until(() -> services.count() == 0);
       for (int member = 0; member < members; member++) {
         int at = member;
         job(member, job).openWhileLeading(() -> services.start(at));
       }
-      Await.until("one runs", () -> services.count() == 1);
+      await("one runs").until(() -> services.count() == 1);
       assertThat(services.overlapped).isFalse();
     }
   }

@@ -4,6 +4,7 @@ import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
 import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterLock.Held;
@@ -11,7 +12,7 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.Latches;
 import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Transaction;
@@ -61,7 +62,7 @@ class LockThreadsTest {
       }
     });
     thread.start();
-    Await.until("it waits", () -> thread.getState() == Thread.State.WAITING);
+    await("it waits").until(() -> thread.getState() == Thread.State.WAITING);
     return thread;
   }
 
@@ -92,7 +93,7 @@ class LockThreadsTest {
     for (Future<Boolean> user : threads.invokeAll(users)) {
       user.get();
     }
-    Await.until("the lock is free", () -> n1.election("lock-stock").leader().join().isEmpty());
+    await("the lock is free").until(() -> n1.election("lock-stock").leader().join().isEmpty());
   }
 
   @Test
@@ -102,10 +103,10 @@ class LockThreadsTest {
         .hasMessageStartingWith("the lock stock was not acquired within 20 ms: ");
     CompletableFuture<Exception> thrown = new CompletableFuture<>();
     Thread waiter = waiting(n2, thrown);
-    Await.until("it has queued", this::isAnyQueued);
+    await("it has queued").until(this::isAnyQueued);
     waiter.interrupt();
     assertThat(thrown.get()).isInstanceOf(InterruptedException.class);
-    Await.until("it has left the queue", () -> !isAnyQueued());
+    await("it has left the queue").until(() -> !isAnyQueued());
     held.close();
     try (Held next = n2.lock("stock").acquire(ChronoUnit.FOREVER.getDuration())) {
       assertThat(next.term()).isEqualTo(2);
@@ -173,7 +174,7 @@ class LockThreadsTest {
           if (isFirstGrant.getAndSet(false)) {
             caller.interrupt();
           }
-          Await.latch(askedAgain);
+          Latches.await(askedAgain);
         }
       }
     };
@@ -192,7 +193,7 @@ class LockThreadsTest {
   void closing_a_member_removes_it_from_the_wait_queue_of_an_election() throws Exception {
     n1.election("reports").campaign().get();
     n2.election("reports").campaign();
-    Await.until("it has queued", this::isAnyQueued);
+    await("it has queued").until(this::isAnyQueued);
 
     n2.close();
 

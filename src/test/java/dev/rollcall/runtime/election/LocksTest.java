@@ -5,6 +5,7 @@ import static dev.rollcall.runtime.election.ElectionsTest.SOON;
 import static dev.rollcall.runtime.election.ElectionsTest.STEP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterLock.Held;
@@ -15,7 +16,6 @@ import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.StoreFixture;
@@ -250,7 +250,7 @@ class LocksTest {
       names.add(useOnce("order-" + i, i % 2 == 0));
     }
     ManualMember.advance(LEASE, n1, n2);
-    Await.until("the names are collected", () -> {
+    await("the names are collected").until(() -> {
       System.gc();
       return names.stream().allMatch(name -> name.get() == null);
     });

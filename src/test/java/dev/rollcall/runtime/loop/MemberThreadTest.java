@@ -1,8 +1,10 @@
 package dev.rollcall.runtime.loop;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.Latches;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +36,7 @@ class MemberThreadTest {
       runs.incrementAndGet();
       return pause.get();
     }, () -> done.add("end"));
-    Await.until("it runs", () -> runs.get() == 1);
+    await("it runs").until(() -> runs.get() == 1);
   }
 
   @AfterEach
@@ -48,9 +50,9 @@ class MemberThreadTest {
     start();
     pause.set(1);
     member.wake();
-    Await.until("it runs by itself", () -> runs.get() > 10);
+    await("it runs by itself").until(() -> runs.get() > 10);
     pause.set(Deadline.NEVER);
-    Await.until("it waits", () -> thread.join().getState() == Thread.State.TIMED_WAITING);
+    await("it waits").until(() -> thread.join().getState() == Thread.State.TIMED_WAITING);
   }
 
   @Test
@@ -61,9 +63,9 @@ class MemberThreadTest {
     CountDownLatch slow = new CountDownLatch(1);
     assertThat(member.request(() -> {
       begun.countDown();
-      Await.latch(slow);
+      Latches.await(slow);
     })).isTrue();
-    Await.latch(begun);
+    Latches.await(begun);
     assertThat(member.request(() -> done.add("first"))).isTrue();
     member.end();
     assertThat(member.request(() -> done.add("second"))).isTrue();
@@ -84,7 +86,7 @@ class MemberThreadTest {
       }
       return Deadline.NEVER;
     }, () -> done.add("end"));
-    Await.until("it runs", () -> runs.get() == 1);
+    await("it runs").until(() -> runs.get() == 1);
     member.end();
     member.awaitEnd(LONG);
     assertThat(member.isDead()).isTrue();
@@ -97,10 +99,10 @@ class MemberThreadTest {
       throw new AssertionError("injected failure");
     });
     member.request(() -> done.add("next"));
-    Await.until("it goes on after a pause", () -> runs.get() > 1 && done.contains("next"));
+    await("it goes on after a pause").until(() -> runs.get() > 1 && done.contains("next"));
     int before = runs.get();
     thread.join().interrupt();
-    Await.until("it runs again", () -> runs.get() > before);
+    await("it runs again").until(() -> runs.get() > before);
     assertThat(member.isDead()).isFalse();
   }
 
@@ -116,7 +118,7 @@ class MemberThreadTest {
     });
     member.request(again.get());
     int before = runs.get();
-    Await.until("it runs", () -> runs.get() > before + 2);
+    await("it runs").until(() -> runs.get() > before + 2);
     enough.set(true);
   }
 
@@ -132,6 +134,6 @@ class MemberThreadTest {
         waited.completeExceptionally(e);
       }
     });
-    Await.result(waited);
+    waited.get(1, MINUTES);
   }
 }

@@ -8,8 +8,10 @@ import static dev.rollcall.runtime.TestMembers.awaitHeartbeats;
 import static dev.rollcall.runtime.TestMembers.nodeRecord;
 import static dev.rollcall.runtime.TestMembers.plainMember;
 import static dev.rollcall.runtime.TestMembers.threadNames;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberSettings;
@@ -19,7 +21,6 @@ import dev.rollcall.NodeDetails;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.testkit.StoreLink;
 import dev.rollcall.testkit.TestCluster;
@@ -56,10 +57,10 @@ class JoinAndLeaveTest {
   void members_see_each_other_and_the_same_primary_after_joining() throws Exception {
     ClusterMember n1 = checks.start(plainMember(cluster, "n1"));
     assertThat(n1.state()).isEqualTo(NodeState.LEFT);
-    MembershipView first = Await.result(n1.join());
+    MembershipView first = n1.join().get(1, MINUTES);
     assertThat(first.members()).containsExactly(NodeId.of("n1"));
     ClusterMember n2 = checks.start(plainMember(cluster, "n2"));
-    MembershipView second = Await.result(n2.join());
+    MembershipView second = n2.join().get(1, MINUTES);
     assertThat(second.members()).containsExactly(NodeId.of("n1"), NodeId.of("n2"));
     awaitActive(n1, 2);
     checks.listener(n1).await("joined n2");
@@ -95,7 +96,7 @@ class JoinAndLeaveTest {
   void a_primary_that_leaves_is_replaced_and_its_record_is_removed() throws Exception {
     List<ClusterMember> members = threeMembers(LONG_LEASE);
     ClusterMember primary = cluster.awaitPrimary().member();
-    Await.result(primary.leave());
+    primary.leave().get(1, MINUTES);
     assertThat(primary.state()).isEqualTo(NodeState.LEFT);
     assertThat(primary.view()).isEqualTo(MembershipView.NONE);
     assertThat(primary.isPrimary()).isFalse();
@@ -107,7 +108,7 @@ class JoinAndLeaveTest {
       checks.listener(m).await("left " + primary.node());
     });
     assertThat(nodeRecord(cluster.store(), primary)).isNull();
-    assertThat(Await.result(primary.join()).members()).hasSize(3);
+    assertThat(primary.join().get(1, MINUTES).members()).hasSize(3);
   }
 
   @Test
@@ -119,11 +120,11 @@ class JoinAndLeaveTest {
       return drained;
     }).settings(MemberSettings.of(SHORT_LEASE).withDrainTimeout(Duration.ofSeconds(Long.MAX_VALUE))))).member();
     CompletableFuture<Void> left = n1.leave();
-    Await.until("it is leaving", () -> n1.state() == NodeState.LEAVING);
+    await("it is leaving").until(() -> n1.state() == NodeState.LEAVING);
     awaitHeartbeats(cluster, "n1", 8);
-    Await.until("the lease is valid", () -> !n1.leaseLeft().isZero());
+    await("the lease is valid").until(() -> !n1.leaseLeft().isZero());
     drained.complete(null);
-    Await.result(left);
+    left.get(1, MINUTES);
   }
 
   @Test
@@ -131,11 +132,11 @@ class JoinAndLeaveTest {
     StoreLink link = new StoreLink(cluster.store());
     ClusterMember n1 = checks.start(plainMember(cluster, "n1", link));
     link.cutOff();
-    Await.result(n1.leave());
+    n1.leave().get(1, MINUTES);
     CompletableFuture<MembershipView> joining = n1.join();
     CompletableFuture<Void> leaving = n1.leave();
-    assertThatThrownBy(() -> Await.result(joining)).isInstanceOf(CancellationException.class);
-    Await.result(leaving);
+    assertThatThrownBy(() -> joining.get(1, MINUTES)).isInstanceOf(CancellationException.class);
+    leaving.get(1, MINUTES);
   }
 
   @Test
@@ -145,9 +146,9 @@ class JoinAndLeaveTest {
     for (int i = 0; i < 100; i++) {
       CompletableFuture<Void> left = n1.leave();
       CompletableFuture<MembershipView> joined = n1.join();
-      Await.result(left);
-      Await.result(joined);
-      Await.result(n1.leave());
+      left.get(1, MINUTES);
+      joined.get(1, MINUTES);
+      n1.leave().get(1, MINUTES);
     }
   }
 
@@ -163,8 +164,8 @@ class JoinAndLeaveTest {
     assertThat(cluster.awaitPrimary().member()).isIn(rest);
     rest.forEach(m -> checks.listener(m).await("failed " + primary.node()));
     assertThat(nodeRecord(cluster.store(), primary).state()).isEqualTo(NodeState.FAILED);
-    assertThatThrownBy(() -> Await.result(primary.join())).isInstanceOf(CancellationException.class);
-    assertThatThrownBy(() -> Await.result(primary.leave())).isInstanceOf(CancellationException.class);
+    assertThatThrownBy(() -> primary.join().get(1, MINUTES)).isInstanceOf(CancellationException.class);
+    assertThatThrownBy(() -> primary.leave().get(1, MINUTES)).isInstanceOf(CancellationException.class);
   }
 
   @Test
@@ -183,8 +184,7 @@ class JoinAndLeaveTest {
       member.close();
       member.close();
       // An idle listener thread exits by itself after ten seconds, so only a shorter timeout tests close().
-      Await.within(Duration.ofSeconds(8), () -> "these end: " + threadNames(member),
-          () -> threadNames(member).isEmpty());
+      await("its threads end").atMost(Duration.ofSeconds(8)).until(() -> threadNames(member), List::isEmpty);
     }
   }
 }

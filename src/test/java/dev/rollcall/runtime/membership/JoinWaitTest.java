@@ -5,14 +5,15 @@ import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
 import static dev.rollcall.runtime.TestMembers.SHORT_LEASE;
 import static dev.rollcall.runtime.TestMembers.nodeRecord;
 import static dev.rollcall.runtime.TestMembers.plainMember;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.runtime.SwitchedProbes;
 import dev.rollcall.testkit.StoreLink;
@@ -41,15 +42,13 @@ class JoinWaitTest {
   }
 
   private static void awaitWaitingFor(ClusterMember member, String start) {
-    Await.until(() -> "it waits for " + start + ", not for " + waitingFor(member),
-        () -> waitingFor(member).startsWith(start));
+    await("it waits for " + start).until(() -> waitingFor(member), reason -> reason.startsWith(start));
   }
 
   private static void awaitMember(ClusterMember member, CompletableFuture<MembershipView> joined) throws Exception {
-    Await.result(joined);
+    joined.get(1, MINUTES);
     assertThat(member.state()).isEqualTo(NodeState.ACTIVE);
-    Await.until(() -> "it waits for nothing, not for " + waitingFor(member),
-        () -> waitingFor(member).equals("nothing"));
+    await("it waits for nothing").until(() -> waitingFor(member), "nothing"::equals);
   }
 
   @Test
@@ -96,7 +95,7 @@ class JoinWaitTest {
     assertThat(second.health().storeReachable()).isFalse();
     link.heal();
     awaitWaitingFor(second, "another process");
-    Await.until("the store is reachable", () -> second.health().storeReachable());
+    await("the store is reachable").until(() -> second.health().storeReachable());
     assertThat(joined).isNotDone();
   }
 
@@ -120,7 +119,7 @@ class JoinWaitTest {
     ClusterMember second = checks.start(plainMember(cluster, "n1"));
     second.join();
     awaitWaitingFor(second, "another process");
-    Await.result(second.leave());
-    Await.until("it waits for nothing", () -> waitingFor(second).equals("nothing"));
+    second.leave().get(1, MINUTES);
+    await("it waits for nothing").until(() -> waitingFor(second).equals("nothing"));
   }
 }

@@ -1,8 +1,8 @@
 package dev.rollcall.runtime.observer;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.runtime.Await;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class BoundedCacheTest {
   void a_cache_read_does_not_block_while_a_writer_holds_the_lock() throws Exception {
     put(0, 1);
     synchronized (cache) {
-      assertThat(Await.result(CompletableFuture.supplyAsync(() -> cache.get(0)))).isZero();
+      assertThat(CompletableFuture.supplyAsync(() -> cache.get(0)).get(1, MINUTES)).isZero();
     }
   }
 }

@@ -4,11 +4,12 @@ import static dev.rollcall.runtime.observer.Router.KEYS;
 import static dev.rollcall.runtime.observer.Router.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.Latches;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ class ConcurrentLookupsTest {
   private void holdReadsAt(String name) {
     router.onCall(call -> {
       if (call.equals(name)) {
-        Await.latch(released);
+        Latches.await(released);
       }
     });
   }
@@ -56,8 +57,8 @@ class ConcurrentLookupsTest {
       Thread caller = new Thread(answer);
       caller.setDaemon(true);
       caller.start();
-      Await.until("the caller waits",
-          () -> caller.getState() == Thread.State.WAITING || caller.getState() == Thread.State.TIMED_WAITING);
+      await("the caller waits")
+          .until(() -> caller.getState() == Thread.State.WAITING || caller.getState() == Thread.State.TIMED_WAITING);
       answers.add(answer);
     }
     return answers;

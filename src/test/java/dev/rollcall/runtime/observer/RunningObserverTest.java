@@ -1,7 +1,9 @@
 package dev.rollcall.runtime.observer;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
@@ -9,9 +11,8 @@ import dev.rollcall.ClusterObserver;
 import dev.rollcall.LeaderInfo;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
-import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.RecordingListener;
 import dev.rollcall.runtime.HookedLink;
+import dev.rollcall.runtime.RecordingListener;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -54,12 +55,12 @@ class RunningObserverTest {
     link.watches(watch -> new CompletableFuture<>());
     try (ClusterMember member = ClusterMember.builder("orders", N1, store).start();
         ClusterObserver observer = ClusterObserver.open(link, "orders")) {
-      Await.result(member.join());
-      Await.result(member.election("reports").campaign());
+      member.join().get(1, MINUTES);
+      member.election("reports").campaign().get(1, MINUTES);
       LeaderInfo wrong = observer.leader("reports").orElseThrow();
       assertThat(observer.leaderAgain("reports", wrong)).contains(wrong);
-      Await.result(member.election("reports").resign());
-      long term = Await.result(member.election("reports").campaign());
+      member.election("reports").resign().get(1, MINUTES);
+      long term = member.election("reports").campaign().get(1, MINUTES);
       assertThat(observer.leaderAgain("reports", wrong)).map(LeaderInfo::term).contains(term);
       assertThat(observer.leader("reports")).map(LeaderInfo::term).contains(term);
     }
@@ -70,15 +71,15 @@ class RunningObserverTest {
     HookedLink link = new HookedLink(store);
     try (ClusterMember member = ClusterMember.builder("orders", N1, store).start();
         ClusterObserver observer = ClusterObserver.open(link, "orders")) {
-      Await.result(member.join());
-      Await.result(member.election("reports").campaign());
+      member.join().get(1, MINUTES);
+      member.election("reports").campaign().get(1, MINUTES);
       LeaderInfo known = observer.leader("reports").orElseThrow();
       link.pause();
-      Await.result(member.election("reports").resign());
+      member.election("reports").resign().get(1, MINUTES);
       assertThat(observer.leader("reports")).contains(known);
       assertThat(observer.isCurrent()).isFalse();
       link.resume();
-      Await.until("it has recovered", () -> observer.isCurrent() && observer.leader("reports").isEmpty());
+      await("it has recovered").until(() -> observer.isCurrent() && observer.leader("reports").isEmpty());
     }
   }
 
@@ -91,7 +92,7 @@ class RunningObserverTest {
       assertThat(observer.complaint()).isPresent();
       assertThat(observer.view()).isEqualTo(MembershipView.NONE);
       link.heal();
-      Await.until(() -> "it is current", observer::isCurrent);
+      await("it is current").until(observer::isCurrent);
     }
   }
 
@@ -99,14 +100,14 @@ class RunningObserverTest {
   void a_listener_that_closes_its_observer_receives_no_more_callbacks() {
     AtomicReference<ClusterObserver> observer = new AtomicReference<>();
     listener.onEvent(event -> {
-      Await.until(() -> "it is open", () -> observer.get() != null);
+      await("it is open").until(() -> observer.get() != null);
       observer.get().close();
     });
     try (ClusterMember member = ClusterMember.builder("orders", N1, store).start()) {
       member.join().join();
       observer.set(ClusterObserver.open(store, "orders", listener));
       listener.await("viewChanged [n1]");
-      Await.until(() -> "it is closed", () -> !observer.get().isCurrent());
+      await("it is closed").until(() -> !observer.get().isCurrent());
       observer.get().close();
       assertThat(listener.events()).containsExactly("viewChanged [n1]");
     }

@@ -6,6 +6,7 @@ import static dev.rollcall.runtime.actors.Hosts.count;
 import static dev.rollcall.runtime.actors.Hosts.place;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Complaint.Code;
@@ -312,9 +313,7 @@ class DeclinedActorsTest {
       asked.add(candidates.get(0).actor());
       if (asked.size() == 1) {
         request.start();
-        while (request.isAlive() && !waitsForTheStrategy(request)) {
-          Thread.onSpinWait();
-        }
+        await("the request waits").until(() -> !request.isAlive() || waitsForTheStrategy(request));
       }
       return Decline.THROWS.choose(candidates, loads);
     };

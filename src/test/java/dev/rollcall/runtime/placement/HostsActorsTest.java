@@ -4,6 +4,7 @@ import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
 import static dev.rollcall.runtime.TestMembers.nodeRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
@@ -14,7 +15,6 @@ import dev.rollcall.Placement;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.WritablePlacements;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.testkit.TestCluster;
@@ -47,7 +47,8 @@ class HostsActorsTest {
 
   private static void awaitAllAt(ClusterMember member) {
     Actors actors = member.actors();
-    Await.until(() -> member.node() + " runs " + actors.running(), () -> actors.count() == ACTORS.size());
+    await(member.node() + " runs all actors").timeoutMessage(() -> "It runs " + actors.running())
+        .until(() -> actors.count() == ACTORS.size());
   }
 
   @Test
@@ -87,8 +88,8 @@ class HostsActorsTest {
         IntStream.range(0, 10).mapToObj(i -> gateway.place(ActorId.of("actor" + i))).toList();
     assertThat(placed).allSatisfy(placement -> assertThat(placement.join().epoch()).isEqualTo(1));
     for (ClusterMember host : hosts) {
-      Await.until(() -> host.node() + " runs " + host.actors().running(),
-          () -> host.actors().count() == 5);
+      await(host.node() + " runs five actors").timeoutMessage(() -> "It runs " + host.actors().running())
+          .until(() -> host.actors().count() == 5);
     }
   }
 
@@ -111,8 +112,8 @@ class HostsActorsTest {
       placements.move(actor, new ActorHost(gateway.node(), nodeRecord(cluster.store(), gateway).incarnation()));
       placements.count();
     });
-    Await.until(() -> "the actor runs at its host again: " + gateway.health(),
-        () -> host.actors().locate(actor).join().orElseThrow().epoch() == 3
+    await("the actor runs at its host again").timeoutMessage(() -> gateway.health().toString())
+        .until(() -> host.actors().locate(actor).join().orElseThrow().epoch() == 3
             && host.actors().running().containsValue(3L));
   }
 }

@@ -1,6 +1,7 @@
 package dev.rollcall.runtime.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
@@ -53,6 +54,6 @@ class AnsweringOnlyTest {
     }
     assertThat(members.get(0).isPrimary()).isTrue();
     members.get(0).leave().get(30, TimeUnit.SECONDS);
-    Await.until("another is primary", () -> members.stream().skip(1).anyMatch(ClusterMember::isPrimary));
+    await("another is primary").until(() -> members.stream().skip(1).anyMatch(ClusterMember::isPrimary));
   }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberMetrics;
@@ -103,7 +104,7 @@ class ClosingTest {
       loop.start();
       Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop::post).join();
       thread.interrupt();
-      Await.until("the interrupt is cleared", () -> !thread.isInterrupted());
+      await("the interrupt is cleared").until(() -> !thread.isInterrupted());
       assertThat(thread.isAlive()).isTrue();
     }
   }
@@ -166,7 +167,7 @@ class ClosingTest {
         failure.set(null);
         awaitAnswer(a, B, true);
         awaitAnswer(a, C, true);
-        Await.until("the health issue is cleared", () -> a.complaint().isEmpty());
+        await("the health issue is cleared").until(() -> a.complaint().isEmpty());
         a.probe(Map.of(B, b.address()));
       }
     }

@@ -5,6 +5,7 @@ import static dev.rollcall.runtime.probe.Members.B;
 import static dev.rollcall.runtime.probe.Members.awaitAnswer;
 import static dev.rollcall.runtime.probe.Members.awaitRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.store.Seeds;
 import java.io.IOException;
@@ -176,7 +177,7 @@ class HostileConnectionsTest {
         assertThat(client.readAll()).as("%s, stranger %d", run, i).isEmpty();
       }
     }
-    Await.until("all are counted, " + run, () -> refusals(b) == clients);
+    await("all are counted, " + run).atMost(Members.LONG_TIMEOUT).until(() -> refusals(b) == clients);
     assertThat(b.counters().accepted()).as(run).isZero();
     assertAnswered(b);
   }

@@ -8,6 +8,7 @@ import static dev.rollcall.runtime.probe.Members.awaitRefused;
 import static dev.rollcall.runtime.probe.Members.awaitUnanswered;
 import static dev.rollcall.runtime.probe.Members.environment;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.util.Map;
@@ -187,7 +188,7 @@ class ImpostorTest {
         new ProbeEnvironment(real.clock(), real.jitter(), same, real.names()));
     try (FakePeer replayer = replayer()) {
       a.probe(Map.of(B, replayer.address()));
-      Await.until("a replayed answer is accepted", () -> a.counters().answered() >= 3);
+      await("a replayed answer is accepted").until(() -> a.counters().answered() >= 3);
     }
   }
 }

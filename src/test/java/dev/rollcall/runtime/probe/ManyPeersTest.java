@@ -3,6 +3,7 @@ package dev.rollcall.runtime.probe;
 import static dev.rollcall.runtime.probe.Members.A;
 import static dev.rollcall.runtime.probe.Members.awaitAnswer;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.NodeId;
 import java.io.IOException;
@@ -51,7 +52,7 @@ class ManyPeersTest {
       }
       assertThat(threads("rollcall-orders-a-probes")).isEqualTo(1);
     }
-    Await.until("its thread has ended", () -> threads("rollcall-orders-a-probes") == 0);
+    await("its thread has ended").atMost(Members.LONG_TIMEOUT).until(() -> threads("rollcall-orders-a-probes") == 0);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.rollcall.runtime.probe;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.rollcall.NodeId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +22,8 @@ final class Members implements AutoCloseable {
   static final NodeId C = NodeId.of("c");
   static final ProbeSecret SECRET = secret("a secret that the members share.");
   static final Duration INTERVAL = Duration.ofMillis(200);
+  /** Also limits waits under {@link #longTimeouts}, so that the next periodic probe cannot satisfy them. */
+  static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
 
   private final List<TcpProbes> opened = new ArrayList<>();
 
@@ -34,7 +38,7 @@ final class Members implements AutoCloseable {
 
   /** Returns settings with a long interval and timeout, for tests in which no probe may time out. */
   static ProbeSettings longTimeouts() {
-    return settings().withTimes(Duration.ofSeconds(30), Duration.ofSeconds(30));
+    return settings().withTimes(LONG_TIMEOUT, LONG_TIMEOUT);
   }
 
   static ProbeEnvironment environment(long seed) {
@@ -67,19 +71,19 @@ final class Members implements AutoCloseable {
   }
 
   static void awaitAnswer(TcpProbes prober, NodeId peer, boolean answered) {
-    Await.until("a probe of " + peer + " answered: " + answered,
-        () -> prober.answered(peer).equals(Optional.of(answered)));
+    await("a probe of " + peer + " answered: " + answered).atMost(LONG_TIMEOUT)
+        .until(() -> prober.answered(peer).equals(Optional.of(answered)));
   }
 
   /** Waits until at least {@code count} probes have failed for the given reason. */
   static void awaitUnanswered(TcpProbes prober, ProbeRefusal reason, int count) {
-    Await.until(count + " probes unanswered: " + reason + ", of " + counts(prober),
-        () -> prober.counters().unanswered(reason) >= count);
+    await(count + " probes unanswered: " + reason + ", of " + counts(prober)).atMost(LONG_TIMEOUT)
+        .until(() -> prober.counters().unanswered(reason) >= count);
   }
 
   static void awaitRefused(TcpProbes responder, ProbeRefusal reason, long count) {
-    Await.until(count + " connections refused: " + reason + ", of " + counts(responder),
-        () -> responder.counters().refused(reason) >= count);
+    await(count + " connections refused: " + reason + ", of " + counts(responder)).atMost(LONG_TIMEOUT)
+        .until(() -> responder.counters().refused(reason) >= count);
   }
 
   /** Formats all probe counters for a failure message. */

@@ -6,6 +6,7 @@ import static dev.rollcall.runtime.probe.Members.C;
 import static dev.rollcall.runtime.probe.Members.awaitAnswer;
 import static dev.rollcall.runtime.probe.Members.awaitUnanswered;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.NodeId;
 import java.io.IOException;
@@ -85,11 +86,11 @@ class NamesTest {
       return InetAddress.getLoopbackAddress();
     });
     a.probe(Map.of(B, address));
-    Await.until("the lookup has failed", () -> a.isUnresolved(B));
+    await("the lookup has failed").until(() -> a.isUnresolved(B));
     assertThat(a.complaint()).isEmpty();
     isKnown.set(true);
     awaitAnswer(a, B, true);
-    Await.until("the name is resolved", () -> !a.isUnresolved(B));
+    await("the name is resolved").until(() -> !a.isUnresolved(B));
   }
 
   @Test
@@ -126,11 +127,11 @@ class NamesTest {
     assertThat(Thread.getAllStackTraces().keySet())
         .filteredOn(t -> t.getName().equals("rollcall-orders-a-probes-names"))
         .hasSizeBetween(1, 4);
-    Await.until("a health issue is reported: " + a.complaint(),
-        () -> a.complaint().filter(text -> text.startsWith("host names cannot be resolved: all 4 threads"))
+    await("a health issue is reported: " + a.complaint())
+        .until(() -> a.complaint().filter(text -> text.startsWith("host names cannot be resolved: all 4 threads"))
             .isPresent());
     ended.countDown();
-    Await.until("the health issue is cleared", () -> a.complaint().isEmpty());
+    await("the health issue is cleared").until(() -> a.complaint().isEmpty());
   }
 
   @Test
@@ -147,7 +148,7 @@ class NamesTest {
     where.set(InetAddress.getLoopbackAddress());
     awaitAnswer(a, B, true);
     long answered = a.counters().answered();
-    Await.until("five more answers", () -> a.counters().answered() >= answered + 5);
+    await("five more answers").until(() -> a.counters().answered() >= answered + 5);
     long polled = lookups.get();
     assertThat(polled).as("one at first, and one after each failure").isLessThanOrEqualTo(1 + unanswered(a));
   }
@@ -167,11 +168,11 @@ class NamesTest {
     awaitAnswer(a, B, true);
     failed.set(1);
     b.become(0);
-    Await.until("the lookup has failed", () -> failed.get() > 2);
+    await("the lookup has failed").until(() -> failed.get() > 2);
     awaitAnswer(a, B, false);
     b.become(1);
     awaitAnswer(a, B, true);
-    Await.until("a peer that answers is not reported", () -> !a.isUnresolved(B));
+    await("a peer that answers is not reported").until(() -> !a.isUnresolved(B));
   }
 
   private static long unanswered(TcpProbes probes) {
@@ -212,7 +213,7 @@ class NamesTest {
     assertThat(answered.getCount()).as("a rejected lookup invokes its callback").isZero();
     assertThat(resolver.complaint().orElseThrow()).contains("RejectedExecutionException");
     ended.countDown();
-    Await.until("the resolver accepts lookups again", () -> {
+    await("the resolver accepts lookups again").until(() -> {
       resolver.lookUp("b.example", found -> {});
       return resolver.complaint().isEmpty();
     });

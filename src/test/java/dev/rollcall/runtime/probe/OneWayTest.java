@@ -5,7 +5,9 @@ import static dev.rollcall.runtime.probe.Members.B;
 import static dev.rollcall.runtime.probe.Members.awaitAnswer;
 import static dev.rollcall.runtime.probe.Members.awaitUnanswered;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.rollcall.runtime.Latches;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -111,7 +113,7 @@ class OneWayTest {
     TcpProbes b = members.joined(B, SLOW);
     AtomicReference<CountDownLatch> pause = new AtomicReference<>(new CountDownLatch(0));
     RandomGenerator jitter = () -> {
-      await(pause.get());
+      Latches.await(pause.get());
       return 0;
     };
     ProbeEnvironment real = ProbeEnvironment.real();
@@ -127,18 +129,10 @@ class OneWayTest {
     awaitAnswer(b, A, false);
     paused.countDown();
     long before = a.counters().answered();
-    Await.until("a few more answers, while b is reached", () -> {
+    await("a few more answers, while b is reached").until(() -> {
       assertThat(a.answered(B)).contains(true);
       return a.counters().answered() >= before + 3;
     });
-  }
-
-  private static void await(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /** A later release can therefore add kinds of answer that report a fault. */

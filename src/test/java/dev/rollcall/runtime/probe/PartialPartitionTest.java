@@ -5,6 +5,7 @@ import static dev.rollcall.runtime.probe.Members.B;
 import static dev.rollcall.runtime.probe.Members.C;
 import static dev.rollcall.runtime.probe.Members.awaitAnswer;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.util.Map;
@@ -28,7 +29,7 @@ class PartialPartitionTest {
         toB.cut();
         awaitAll(a, b, c, false);
         long answeredByC = c.counters().accepted();
-        Await.until("c goes on answering", () -> c.counters().accepted() > answeredByC + 4);
+        await("c goes on answering").until(() -> c.counters().accepted() > answeredByC + 4);
         assertThat(a.answered(B)).contains(false);
         assertThat(b.answered(A)).contains(false);
         toA.heal();

@@ -1,6 +1,7 @@
 package dev.rollcall.runtime.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
@@ -46,7 +47,7 @@ class ProbingMembersTest {
           .listener(new DisruptionRecorder(node)).start());
       members.get(members.size() - 1).join().get(30, TimeUnit.SECONDS);
     }
-    Await.until("all reach each other", () -> members.stream().allMatch(
+    await("all reach each other").until(() -> members.stream().allMatch(
         m -> members.stream().allMatch(other -> m == other || reaches(m, other))));
     assertThat(members.get(0).isPrimary()).isTrue();
   }
@@ -64,15 +65,14 @@ class ProbingMembersTest {
   private void cut(ClusterMember one, ClusterMember other) {
     probes.get(one.node()).to(other.node()).cut();
     probes.get(other.node()).to(one.node()).cut();
-    Await.until(one.node() + " and " + other.node() + " do not reach each other",
-        () -> !reaches(one, other) && !reaches(other, one));
+    await(one.node() + " and " + other.node() + " do not reach each other")
+        .until(() -> !reaches(one, other) && !reaches(other, one));
   }
 
   @Test
-  void a_partial_partition_causes_no_failover_and_no_eviction() {
+  void a_partial_partition_causes_no_failover_and_no_eviction() throws InterruptedException {
     cut(members.get(0), members.get(1));
-    long begun = System.nanoTime();
-    Await.until("some leases have passed", () -> System.nanoTime() - begun > 3 * CONFIG.leaseDuration().toNanos());
+    Thread.sleep(CONFIG.leaseDuration().multipliedBy(3).toMillis());
     assertThat(trouble).isEmpty();
     assertThat(members.get(0).isPrimary()).isTrue();
     assertThat(members).allMatch(member -> member.view().size() == 3);
@@ -82,7 +82,7 @@ class ProbingMembersTest {
   void an_isolated_primary_resigns_and_no_node_is_evicted() {
     cut(members.get(0), members.get(1));
     cut(members.get(0), members.get(2));
-    Await.until("another is primary", () -> members.get(1).isPrimary() || members.get(2).isPrimary());
+    await("another is primary").until(() -> members.get(1).isPrimary() || members.get(2).isPrimary());
     assertThat(members.get(0).isPrimary()).isFalse();
     assertThat(trouble).noneMatch(event -> event.contains("failed"));
     assertThat(members).allMatch(member -> member.view().size() == 3);

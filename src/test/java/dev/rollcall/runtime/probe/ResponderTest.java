@@ -3,6 +3,7 @@ package dev.rollcall.runtime.probe;
 import static dev.rollcall.runtime.probe.Members.A;
 import static dev.rollcall.runtime.probe.Members.B;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.runtime.loop.FailureLog;
 import java.io.IOException;
@@ -50,7 +51,7 @@ class ResponderTest {
       try (RawClient member = new RawClient(HostPort.of((InetSocketAddress) server.getLocalAddress()).toString())) {
         Handshake a = Members.handshake(A, 1);
         member.send(a.encode(a.request(B)));
-        Await.until("the first try has failed", () -> tries.get() == 1);
+        await("the first try has failed").atMost(Members.LONG_TIMEOUT).until(() -> tries.get() == 1);
         for (int turn = 0; turn < 10; turn++) {
           awaitIteration(loop);
         }
@@ -58,7 +59,7 @@ class ResponderTest {
         clock.advance(Duration.ofNanos(Responder.PAUSE_NANOS));
         awaitIteration(loop);
         assertThat(member.readAll()).isNotEmpty();
-        Await.until("the answer is counted", () -> counters.accepted() == 1);
+        await("the answer is counted").atMost(Members.LONG_TIMEOUT).until(() -> counters.accepted() == 1);
       }
     }
   }

@@ -7,6 +7,7 @@ import static dev.rollcall.runtime.probe.Members.awaitAnswer;
 import static dev.rollcall.runtime.probe.Members.awaitUnanswered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.NodeId;
 import java.io.IOException;
@@ -39,7 +40,8 @@ class TcpProbesTest {
     awaitAnswer(a, B, true);
     awaitAnswer(b, A, true);
     assertThat(a.counters().answered()).isPositive();
-    Await.until("the answers are counted", () -> a.counters().accepted() > 0 && b.counters().accepted() > 0);
+    await("the answers are counted").atMost(Members.LONG_TIMEOUT)
+        .until(() -> a.counters().accepted() > 0 && b.counters().accepted() > 0);
   }
 
   @Test
@@ -112,7 +114,7 @@ class TcpProbesTest {
     a.probe(Map.of(B, young.address()));
     assertThat(a.answered(B)).isNotEqualTo(Optional.of(false));
     awaitAnswer(a, B, true);
-    Await.until("the new process has answered", () -> young.counters().accepted() > 0);
+    await("the new process has answered").atMost(Members.LONG_TIMEOUT).until(() -> young.counters().accepted() > 0);
   }
 
   @Test
@@ -122,7 +124,8 @@ class TcpProbesTest {
       a.probe(Map.of(B, silent.address()));
       awaitAnswer(a, B, false);
       awaitUnanswered(a, ProbeRefusal.TOO_SLOW, 3);
-      Await.until("the peer has accepted three connections", () -> silent.connections() >= 3);
+      await("the peer has accepted three connections").atMost(Members.LONG_TIMEOUT)
+          .until(() -> silent.connections() >= 3);
     }
   }
 
@@ -162,7 +165,7 @@ class TcpProbesTest {
     TcpProbes b = members.joined(B, Members.settings().answeringOnly());
     a.probe(Map.of(B, b.address()));
     b.probe(Map.of(A, a.address()));
-    Await.until("b has had the time to ask", () -> a.counters().answered() >= 5);
+    await("b has had the time to ask").atMost(Members.LONG_TIMEOUT).until(() -> a.counters().answered() >= 5);
     assertThat(b.answered(A)).isEmpty();
     assertThat(a.counters().accepted()).isZero();
   }
@@ -188,7 +191,7 @@ class TcpProbesTest {
     assertThat(b.wasProbed()).isFalse();
 
     a.probe(Map.of(B, b.address()));
-    Await.until("the probe arrives", b::wasProbed);
+    await("the probe arrives").atMost(Members.LONG_TIMEOUT).until(b::wasProbed);
     b.become(2);
 
     assertThat(a.wasProbed()).isFalse();

@@ -1,6 +1,7 @@
 package dev.rollcall.runtime.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
@@ -61,13 +62,13 @@ class UnreachablePrimaryTest {
   @Test
   void an_unreachable_primary_is_replaced_and_no_node_is_evicted() throws IOException {
     NodeId primary = members.get(0).node();
-    Await.until("the primary and all others reach each other", () -> allOthers(primary, true));
+    await("the primary and all others reach each other").until(() -> allOthers(primary, true));
     for (LinkedProbes other : probes.values()) {
       if (other != probes.get(primary)) {
         other.to(primary).close();
       }
     }
-    Await.until("another is primary", () -> members.stream().skip(1).anyMatch(ClusterMember::isPrimary));
+    await("another is primary").until(() -> members.stream().skip(1).anyMatch(ClusterMember::isPrimary));
     assertThat(members.get(0).isPrimary()).isFalse();
     assertThat(probes.get(primary).counters().unanswered(ProbeRefusal.ONE_WAY)).isGreaterThanOrEqualTo(2);
     assertThat(members).allMatch(member -> member.view().size() == 5);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
 
 /** Runs a test's main class in a child JVM and collects its output as it arrives. Thread-safe. */
 public final class ChildJvm implements AutoCloseable {
@@ -111,11 +112,10 @@ public final class ChildJvm implements AutoCloseable {
   }
 
   /** Waits until the process has printed this line. */
-  public void await(String line) throws InterruptedException {
-    for (long began = System.nanoTime(); !output().contains(line); Thread.sleep(10)) {
-      assertThat(isAlive() && System.nanoTime() - began < 60e9).as("%s prints '%s'; output: %s", name, line, end())
-          .isTrue();
-    }
+  public void await(String line) {
+    Awaitility.await(name + " prints '" + line + "'").timeoutMessage(() -> "Output: " + end())
+        .until(() -> !reader.isAlive() || output().contains(line));
+    assertThat(output()).as("output of %s", name).contains(line);
   }
 
   /** Closes the standard input of the process. */

@@ -3,9 +3,11 @@ package dev.rollcall.store.fdb;
 import static dev.rollcall.store.StoreFixture.A;
 import static dev.rollcall.store.StoreFixture.ONE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.apple.foundationdb.Database;
 import com.apple.foundationdb.DatabaseOptions;
@@ -14,7 +16,6 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.NodeId;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.StoreLimits;
@@ -129,8 +130,8 @@ class FdbDatabaseOptionsTest {
 
   private static void works(Client client) throws Exception {
     client.store.run(transaction -> transaction.clear(A));
-    Await.until("the member is a healthy primary",
-        () -> client.member.isPrimary() && client.member.health().isHealthy());
+    await("the member is a healthy primary")
+        .until(() -> client.member.isPrimary() && client.member.health().isHealthy());
     CompletableFuture<Void> watch = client.store.call(transaction -> transaction.watch(A));
     Bytes large = Bytes.of(new byte[StoreLimits.VALUE_BYTES]);
     try (ClusterLock.Held held = client.member.lock("invoices").acquire(TIMEOUT)) {
@@ -140,9 +141,9 @@ class FdbDatabaseOptionsTest {
         assertThat(transaction.snapshot().get(A)).isEqualTo(large);
       });
     }
-    Await.result(watch);
-    Await.result(client.member.actors().activate(ActorId.of("shard")));
-    Await.result(client.member.actors().deactivate(ActorId.of("shard")));
+    watch.get(1, MINUTES);
+    client.member.actors().activate(ActorId.of("shard")).get(1, MINUTES);
+    client.member.actors().deactivate(ActorId.of("shard")).get(1, MINUTES);
   }
 
   /** Makes a commit of each client time out, and keeps the server paused until their read versions have expired. */
@@ -155,7 +156,7 @@ class FdbDatabaseOptionsTest {
     }
     server.freeze();
     assertThat(open).map(each -> CompletableFuture.supplyAsync(each::tryCommit, task -> new Thread(task).start()))
-        .map(Await::result).containsOnly(CommitOutcome.Unknown.INSTANCE);
+        .map(outcome -> outcome.get(1, MINUTES)).containsOnly(CommitOutcome.Unknown.INSTANCE);
     server.thaw();
   }
 

@@ -2,8 +2,10 @@ package dev.rollcall.store.fdb;
 
 import static dev.rollcall.store.StoreFixture.A;
 import static dev.rollcall.store.StoreFixture.ONE;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import com.apple.foundationdb.Database;
 import com.apple.foundationdb.FDB;
@@ -11,7 +13,6 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.ClusterObserver;
 import dev.rollcall.Complaint;
 import dev.rollcall.NodeId;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.RecordingLogger;
 import dev.rollcall.store.CommitOutcome;
@@ -48,7 +49,7 @@ class FdbLockedDatabaseTest {
         FdbStore withPendingCommit = open(database);
         ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store).warmUp(false).start();
         ClusterObserver observer = ClusterObserver.open(store, "orders")) {
-      Await.result(member.join());
+      member.join().get(1, MINUTES);
       try (Transaction transaction = withPendingCommit.begin(Duration.ofSeconds(3))) {
         transaction.get(A);
         transaction.set(A, ONE);
@@ -58,8 +59,8 @@ class FdbLockedDatabaseTest {
       }
 
       FdbDatabaseOptionsTest.setLocked(database, true);
-      Await.until("the member names the lock", () -> namesTheLock(member.health().complaints().stream()));
-      Await.until("the observer names the lock", () -> namesTheLock(observer.complaint().stream()));
+      await("the member names the lock").until(() -> namesTheLock(member.health().complaints().stream()));
+      await("the observer names the lock").until(() -> namesTheLock(observer.complaint().stream()));
       assertThatExceptionOfType(StoreUnavailableException.class)
           .isThrownBy(() -> FdbStore.open(database, FdbOptions.DEFAULT.withTimeout(Duration.ofSeconds(2))))
           .withMessageContaining(LOCKED);
@@ -71,7 +72,7 @@ class FdbLockedDatabaseTest {
           .contains("commits of unknown outcome", LOCKED);
 
       FdbDatabaseOptionsTest.setLocked(database, false);
-      Await.until("both have recovered", () -> member.health().isHealthy() && observer.complaint().isEmpty());
+      await("both have recovered").until(() -> member.health().isHealthy() && observer.complaint().isEmpty());
     }
   }
 }

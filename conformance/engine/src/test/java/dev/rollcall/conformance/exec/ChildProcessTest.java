@@ -2,6 +2,7 @@ package dev.rollcall.conformance.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.conformance.exec.ChildProcess.Options;
 import dev.rollcall.conformance.explore.Exploration;
@@ -198,11 +199,10 @@ class ChildProcessTest {
   }
 
   /** Waits until the logged process has ended. A zombie process is still listed, but has no command. */
-  private void assertEnded() throws IOException, InterruptedException {
+  private void assertEnded() throws IOException {
     long pid = Long.parseLong(log().get(0));
-    while (ProcessHandle.of(pid).flatMap(process -> process.info().command()).isPresent()) {
-      Thread.sleep(20);
-    }
+    await("the process ends")
+        .until(() -> ProcessHandle.of(pid).flatMap(process -> process.info().command()), Optional::isEmpty);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,9 +29,7 @@ class FileStampsTest {
   private void awaitTick() throws IOException {
     Path clock = temp.resolve("clock");
     FileTime start = Files.getLastModifiedTime(Files.writeString(clock, "tick"));
-    while (Files.getLastModifiedTime(Files.writeString(clock, "tick")).equals(start)) {
-      Thread.onSpinWait();
-    }
+    await("the clock ticks").until(() -> !Files.getLastModifiedTime(Files.writeString(clock, "tick")).equals(start));
   }
 
   @Test

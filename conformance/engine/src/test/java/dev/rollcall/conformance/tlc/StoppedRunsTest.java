@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,9 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class StoppedRunsTest {
+  /** Listing the threads pauses all of them. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
   private static List<Thread> tlcThreads() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getThreadGroup() != null)
@@ -25,12 +29,8 @@ class StoppedRunsTest {
         .toList();
   }
 
-  private static void eventuallyNoTlcThread() throws InterruptedException {
-    long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-    while (!tlcThreads().isEmpty() && System.nanoTime() < deadline) {
-      Thread.sleep(50);
-    }
-    assertThat(tlcThreads()).isEmpty();
+  private static void eventuallyNoTlcThread() {
+    await("TLC's threads end").pollInterval(POLL_INTERVAL).until(StoppedRunsTest::tlcThreads, List::isEmpty);
   }
 
   @Test
@@ -80,9 +80,7 @@ class StoppedRunsTest {
       Thread caller = new Thread(run);
       caller.setUncaughtExceptionHandler((thread, e) -> thrown.complete(e));
       caller.start();
-      while (tlcThreads().isEmpty()) {
-        Thread.sleep(50);
-      }
+      await("TLC has started").pollInterval(POLL_INTERVAL).until(() -> !tlcThreads().isEmpty());
       caller.interrupt();
       assertThat(thrown.get(1, TimeUnit.MINUTES)).hasMessageContaining("interrupted");
       eventuallyNoTlcThread();

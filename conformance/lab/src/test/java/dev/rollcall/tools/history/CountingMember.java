@@ -1,6 +1,10 @@
 package dev.rollcall.tools.history;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.awaitility.Awaitility.await;
+
 import dev.rollcall.ActorId;
+import dev.rollcall.AwaitilityDefaults;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
@@ -12,7 +16,6 @@ import dev.rollcall.NodeId;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.StoredKey;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.ConflictException;
 import dev.rollcall.store.OutcomeUnknownException;
@@ -82,6 +85,7 @@ final class CountingMember {
 
   /** The arguments are the cluster file, the node id, a name for this process, the lease and a seed. */
   public static void main(String[] args) {
+    AwaitilityDefaults.apply();
     int exit = 1;
     try {
       CountingMember member =
@@ -244,9 +248,9 @@ final class CountingMember {
           .removeIf(property -> CLUSTER_WIDE.contains(property) || history.violations().containsKey(property));
       return violations;
     };
-    Await.until(() -> "the member is at rest, but " + atRest.get(), () -> atRest.get().isEmpty());
-    Await.until("the member neither holds nor waits for a lock", () -> LOCKS.stream().noneMatch(this::isLeftBehind));
-    Await.result(application.leave(() -> requests.leave(member::leave)));
+    await("the member is at rest").until(atRest::get, Map::isEmpty);
+    await("the member neither holds nor waits for a lock").until(() -> LOCKS.stream().noneMatch(this::isLeftBehind));
+    application.leave(() -> requests.leave(member::leave)).get(1, MINUTES);
     history.abortWrites();
   }
 

@@ -38,6 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -211,7 +212,7 @@ class DatabaseFaultsTest {
     await("a history flags the unfenced role", () -> timeline.all(Kind.VIOLATED).anyMatch(it -> it.isAbout(UNFENCED)));
   }
 
-  private Member holder(String role) throws InterruptedException {
+  private Member holder(String role) {
     long now = System.nanoTime();
     awaitEntry("a member is " + role, now, Kind.CLAIMED, claim -> claim.isAbout(role));
     return members.stream().filter(member -> timeline.since(now, Kind.CLAIMED).anyMatch(member.about(role)))
@@ -219,7 +220,7 @@ class DatabaseFaultsTest {
   }
 
   /** Waits until every role has written again, and every member has written under the busy lock. */
-  private void awaitWork() throws InterruptedException {
+  private void awaitWork() {
     long now = System.nanoTime();
     for (String role : ROLES) {
       awaitEntry(role + " writes", now, Kind.WRITTEN, write -> write.isAbout(role));
@@ -243,18 +244,16 @@ class DatabaseFaultsTest {
     awaitWork();
   }
 
-  private void awaitEntry(String what, long since, Kind kind, Predicate<Entry> matches) throws InterruptedException {
+  private void awaitEntry(String what, long since, Kind kind, Predicate<Entry> matches) {
     await(what, () -> timeline.since(since, kind).anyMatch(matches));
   }
 
-  private void await(String what, BooleanSupplier holds) throws InterruptedException {
-    for (long began = System.nanoTime();; pass(Duration.ofMillis(250))) {
-      members.forEach(Member::collect);
-      if (holds.getAsBoolean()) {
-        return;
-      }
-      assertThat(System.nanoTime() - began < PATIENCE.toNanos()).as("with seed %d, %s", SEED, what).isTrue();
-    }
+  private void await(String what, BooleanSupplier holds) {
+    Awaitility.await("with seed " + SEED + ", " + what).atMost(PATIENCE).pollInterval(Duration.ofMillis(250))
+        .until(() -> {
+          members.forEach(Member::collect);
+          return holds.getAsBoolean();
+        });
   }
 
   private void probe() {

@@ -1,7 +1,6 @@
 package dev.rollcall.tools.stress;
 
 import dev.rollcall.MembershipListener;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Event.Method;
@@ -151,7 +150,7 @@ final class HostileCallbacks implements Application.CallbackBody {
   private void awaitJoin() {
     chaos.count(Trouble.CALLBACK_AWAITS_JOIN);
     try {
-      process.join().get(Await.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      process.join().get(1, TimeUnit.MINUTES);
     } catch (IllegalStateException | ExecutionException e) {
       // Expected: waiting in a callback is refused, or the join has failed or was cancelled.
     } catch (InterruptedException e) {

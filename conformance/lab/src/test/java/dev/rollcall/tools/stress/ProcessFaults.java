@@ -1,14 +1,14 @@
 package dev.rollcall.tools.stress;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
+
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
-import dev.rollcall.runtime.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -39,7 +39,7 @@ final class ProcessFaults {
 
   /** Waits until each fault that lasts for a while has ended. */
   void awaitEnds() {
-    ends.forEach(end -> end.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join());
+    ends.forEach(end -> end.orTimeout(1, MINUTES).join());
   }
 
   private void injectOne() {

@@ -1,11 +1,12 @@
 package dev.rollcall.tools.stress;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
+
 import dev.rollcall.ClusterMember;
 import dev.rollcall.ClusterObserver;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.Guarantee;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -116,7 +116,7 @@ final class Recovery {
   private Stream<String> reportedLeader(Name election) {
     Object answer = cluster.running().get(0).call(Method.LEADER, election).future()
         .<Object>handle((leader, failure) -> failure == null ? leader : failure)
-        .completeOnTimeout("pending", Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        .completeOnTimeout("pending", 1, MINUTES).join();
     return answer.equals(Optional.empty()) ? Stream.empty()
         : Stream.of(election + " has no candidates, but leader() is " + answer);
   }

@@ -1,11 +1,12 @@
 package dev.rollcall.tools.stress;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.rollcall.ClusterObserver;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.ClaimSampler;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
@@ -164,7 +165,7 @@ final class StressCluster implements AutoCloseable {
       processes.forEach(StressMember::heal);
       processes.forEach(StressMember::close);
       loops.forEach(Thread::interrupt);
-      Await.until(() -> liveLoops() + " end", () -> liveLoops().isEmpty());
+      await("the loops end").until(this::liveLoops, List::isEmpty);
       history.abortWrites();
     }
   }

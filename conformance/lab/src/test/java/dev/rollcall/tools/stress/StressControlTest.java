@@ -1,10 +1,12 @@
 package dev.rollcall.tools.stress;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.rollcall.AwaitilityDefaults;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.NodeId;
-import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.memory.MemoryStore;
@@ -45,7 +47,7 @@ class StressControlTest {
     chaos.end();
     cluster = new StressCluster(store, new Shape(nodes, 1, List.of(lease), lease, Duration.ZERO, lease, 0), chaos);
     cluster.shape().nodes().forEach(cluster::start);
-    new Recovery(cluster, Await.TIMEOUT).awaitRest();
+    new Recovery(cluster, AwaitilityDefaults.TIMEOUT).awaitRest();
     assertThat(violations()).isEmpty();
     return cluster.running().stream().filter(process -> process.api().isPrimary()).findFirst().orElseThrow();
   }
@@ -58,13 +60,13 @@ class StressControlTest {
   @Tag("realtime")
   void excessive_clock_drift_is_detected_as_two_primaries_and_a_misplaced_actor() throws Exception {
     StressMember primary = start(4, TestMembers.MEDIUM_LEASE.leaseDuration());
-    Await.result(primary.call(Method.ACTIVATE, Name.actor("actor1")).future());
-    Await.result(primary.call(Method.RESIGN, StressCluster.STEADY).future());
+    primary.call(Method.ACTIVATE, Name.actor("actor1")).future().get(1, MINUTES);
+    primary.call(Method.RESIGN, StressCluster.STEADY).future().get(1, MINUTES);
 
     primary.clock().run(0.1, 0.1);
     primary.link().cut();
 
-    Await.until(() -> "both are detected: " + violations(), () -> {
+    await("both are detected").timeoutMessage(() -> "Violations: " + violations()).until(() -> {
       cluster.history().sample();
       return violations().keySet().containsAll(Set.of(Guarantee.NO_SPLIT_BRAIN, Guarantee.RUNS_ONLY_WHILE_PLACED));
     });
@@ -116,7 +118,7 @@ class StressControlTest {
 
     try (ClusterMember leaked =
         ClusterMember.builder(process.api().cluster(), process.node(), store).warmUp(false).start()) {
-      Await.until("no call is pending", () -> process.pendingCalls().isEmpty());
+      await("no call is pending").until(() -> process.pendingCalls().isEmpty());
       new Recovery(cluster, Duration.ZERO).awaitShutdown();
 
       assertThat(violations().get(Guarantee.CLOSE_ENDS_THREADS)).contains(leaked.node().value());

@@ -2,7 +2,7 @@ package dev.rollcall.tools.stress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.runtime.Await;
+import dev.rollcall.AwaitilityDefaults;
 import dev.rollcall.store.Seeds;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbCluster;
@@ -78,7 +78,7 @@ class StressTest {
     cluster.chaos().end();
     faults.awaitEnds();
 
-    Recovery recovery = new Recovery(cluster, Await.TIMEOUT);
+    Recovery recovery = new Recovery(cluster, AwaitilityDefaults.TIMEOUT);
     recovery.awaitRest();
     recovery.awaitShutdown();
     FencedWrites.violations(cluster.snapshot()).forEach(why -> cluster.violated(Guarantee.FENCED_WRITES, why));

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.operate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
@@ -35,8 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class NodeCommandTest {
   private static final MembershipConfig CONFIG = MembershipConfig.builder()
       .leaseDuration(Duration.ofMillis(500)).failureTimeout(Duration.ofMillis(800)).build();
 
+  private final ConditionFactory polling = await().pollInterval(Duration.ofMillis(20));
   private final MemoryStore shared = new MemoryStore();
   private final List<FdbOptions> opened = new ArrayList<>();
   private final CompletableFuture<Runnable> signal = new CompletableFuture<>();
@@ -84,21 +86,15 @@ class NodeCommandTest {
     return record == null ? NodeState.LEFT : record.state();
   }
 
-  private static void await(BooleanSupplier holds) throws InterruptedException {
-    while (!holds.getAsBoolean()) {
-      TimeUnit.MILLISECONDS.sleep(20);
-    }
-  }
-
   /** Waits for printed events, which can lag behind the change in the store. */
-  private void awaitOutput(String... parts) throws InterruptedException {
-    await(() -> Stream.of(parts).allMatch(output.toString(StandardCharsets.UTF_8)::contains));
+  private void awaitOutput(String... parts) {
+    polling.until(() -> Stream.of(parts).allMatch(output.toString(StandardCharsets.UTF_8)::contains));
   }
 
   @Test
   void an_evicted_node_leaves_and_exits() throws Exception {
     CompletableFuture<CommandRun> run = start(" --actors cart");
-    await(() -> state() == NodeState.ACTIVE);
+    polling.until(() -> state() == NodeState.ACTIVE);
     assertThat(Eviction.ask(shared, KEYS.cluster(), N1, 2)).isTrue();
     CommandRun ended = run.get();
     assertThat(ended.exit()).isZero();
@@ -108,7 +104,7 @@ class NodeCommandTest {
   @Test
   void the_node_command_joins_the_cluster_and_prints_events_until_a_signal_makes_it_leave() throws Exception {
     CompletableFuture<CommandRun> run = start(" --actors cart,till --journal");
-    await(() -> state() == NodeState.ACTIVE && shared.snapshot().get(
+    polling.until(() -> state() == NodeState.ACTIVE && shared.snapshot().get(
         KEYS.actors().placement(ActorId.of("till"))) != null);
     awaitOutput("event=activated node=n1 actor=cart", "event=activated node=n1 actor=till", "event=primary-elected",
         "healthy=true state=Active lease=holds");
@@ -142,7 +138,7 @@ class NodeCommandTest {
   @Test
   void a_second_signal_stops_the_node_without_leaving() throws Exception {
     CompletableFuture<CommandRun> run = start("");
-    await(() -> state() == NodeState.ACTIVE);
+    polling.until(() -> state() == NodeState.ACTIVE);
     // Disconnect the node so that it cannot leave before the second signal.
     network.cutOff();
     signal.get().run();
@@ -156,7 +152,7 @@ class NodeCommandTest {
   @Test
   void a_node_that_cannot_leave_exits_after_the_leave_timeout() throws Exception {
     CompletableFuture<CommandRun> run = start(" --leave-timeout 1s");
-    await(() -> state() == NodeState.ACTIVE);
+    polling.until(() -> state() == NodeState.ACTIVE);
     network.cutOff();
     signal.get().run();
     CommandRun ended = run.get();
@@ -167,15 +163,14 @@ class NodeCommandTest {
   @Test
   void a_node_reports_a_store_outage_and_recovers() throws Exception {
     CompletableFuture<CommandRun> run = start("");
-    await(() -> state() == NodeState.ACTIVE);
+    polling.until(() -> state() == NodeState.ACTIVE);
     awaitOutput("healthy=true state=Active lease=holds");
-    long since = System.nanoTime();
     network.cutOff();
-    await(() -> System.nanoTime() - since > TimeUnit.SECONDS.toNanos(2));
+    TimeUnit.SECONDS.sleep(2);
     awaitOutput("event=lease-lost", "lease=over store=unreachable");
     network.heal();
     long counter = new Registry(shared.snapshot(), KEYS).heartbeat(N1).orElseThrow().counter();
-    await(() -> new Registry(shared.snapshot(), KEYS).heartbeat(N1).orElseThrow().counter() > counter + 8);
+    polling.until(() -> new Registry(shared.snapshot(), KEYS).heartbeat(N1).orElseThrow().counter() > counter + 8);
     awaitOutput("event=lease-regained");
     signal.get().run();
     assertThat(run.get().out()).contains(" event=lease-lost node=n1\n", " lease=over store=unreachable ",
@@ -204,7 +199,7 @@ class NodeCommandTest {
     dead.join().join();
     dead.close();
     CompletableFuture<CommandRun> run = start("");
-    await(() -> state() == NodeState.ACTIVE
+    polling.until(() -> state() == NodeState.ACTIVE
         && new Registry(shared.snapshot(), KEYS).record(N1).address().equals("host:1"));
     awaitOutput("event=joined");
     signal.get().run();
@@ -215,7 +210,7 @@ class NodeCommandTest {
   @Test
   void the_node_command_exits_with_code_1_when_another_process_takes_over_its_node_id() throws Exception {
     CompletableFuture<CommandRun> run = start("");
-    await(() -> state() == NodeState.ACTIVE);
+    polling.until(() -> state() == NodeState.ACTIVE);
     network.cutOff();
     try (ClusterMember next = ClusterMember.builder("orders", N1, shared).config(CONFIG).start()) {
       next.join().join();
@@ -231,7 +226,7 @@ class NodeCommandTest {
     int port = freePort();
     CompletableFuture<CommandRun> run =
         start(" --probe-port " + port + " --probe-secret-file " + secret);
-    await(() -> state() == NodeState.ACTIVE);
+    polling.until(() -> state() == NodeState.ACTIVE);
     assertThat(new Registry(shared.snapshot(), KEYS).record(N1).address()).isEqualTo("host:" + port);
     new Socket("localhost", port).close();
     signal.get().run();
@@ -290,7 +285,7 @@ class NodeCommandTest {
       CompletableFuture<CommandRun> run = CompletableFuture.supplyAsync(() -> run("--id n1 --address host:1"));
       awaitOutput("event=started");
       network.heal();
-      await(() -> run.isDone() || state() == NodeState.ACTIVE);
+      polling.until(() -> run.isDone() || state() == NodeState.ACTIVE);
       Registry registry = new Registry(shared.snapshot(), KEYS);
       signal.get().run();
       assertThat(run.get().exit()).as(run.get().err()).isZero();
@@ -314,7 +309,7 @@ class NodeCommandTest {
     try (ClusterMember peer = peer(MembershipConfig.builder())) {
       CompletableFuture<CommandRun> run =
           start(" --join-awaits-probes --probe-port " + freePort() + " --probe-secret-file " + secret);
-      await(() -> state() == NodeState.ACTIVE || output.toString(StandardCharsets.UTF_8).contains("'host:"));
+      polling.until(() -> state() == NodeState.ACTIVE || output.toString(StandardCharsets.UTF_8).contains("'host:"));
       signal.get().run();
       assertThat(run.get().out()).contains("state=Joining").doesNotContain("event=joined");
       assertThat(peer.view().contains(N1)).isFalse();

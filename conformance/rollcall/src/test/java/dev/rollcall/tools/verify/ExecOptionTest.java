@@ -1,6 +1,7 @@
 package dev.rollcall.tools.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.TestProcesses;
 import dev.rollcall.tools.cli.CommandRun;
@@ -9,6 +10,7 @@ import dev.rollcall.tools.cli.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -134,9 +136,7 @@ class ExecOptionTest {
             "explore", "--spec", spec.toString(), "--out", out.toString(), "--exec", program("hangs"), "--exec-timeout",
             "10m").redirectErrorStream(true).redirectOutput(temp.resolve("output").toFile()).start();
     try {
-      while (command.isAlive() && !Files.exists(pid)) {
-        Thread.sleep(50);
-      }
+      await("the program starts").atMost(Duration.ofMinutes(10)).until(() -> !command.isAlive() || Files.exists(pid));
       ProcessHandle child = child().orElseThrow();
 
       command.destroy();

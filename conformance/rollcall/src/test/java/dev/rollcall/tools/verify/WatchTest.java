@@ -1,6 +1,7 @@
 package dev.rollcall.tools.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.TestProcesses;
 import java.io.BufferedReader;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -52,11 +54,10 @@ class WatchTest {
     return builder.redirectErrorStream(true).start();
   }
 
-  private void awaitLines(String name, int count) throws IOException, InterruptedException {
+  private void awaitLines(String name, int count) {
     Path file = home.resolve(name);
-    while (!Files.exists(file) || Files.readAllLines(file).size() < count) {
-      Thread.sleep(20);
-    }
+    await(name + " has " + count + " lines").pollInterval(Duration.ofMillis(20))
+        .until(() -> Files.exists(file) && Files.readAllLines(file).size() >= count);
   }
 
   private void stop(Process process) throws InterruptedException {
