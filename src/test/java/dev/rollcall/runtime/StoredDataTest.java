@@ -44,13 +44,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that this build reads the data of earlier builds, and encodes values as they do. */
+/**
+ * Tests that this build reads the data of earlier builds, and encodes values as they do. The name of each file, or the
+ * comment beside it, has the commit that wrote it.
+ */
 class StoredDataTest {
-  private static final String WITHOUT_TAGS = "format-1-without-tags"; // Written before preview 1.
-  private static final String WITH_JOURNAL = "format-1-with-journal"; // By preview 1.
-  private static final String WITH_ELECTIONS = "format-1-with-elections"; // By preview 2.
-  private static final String WITH_LOCKS = "format-1-with-locks"; // By preview 3.
-  private static final String WITH_WAITERS = "format-1-with-waiters"; // By preview 4.
+  private static final String WITHOUT_TAGS = "format-1-without-tags"; // By db8543a, before preview 1.
+  private static final String WITH_JOURNAL = "format-1-with-journal"; // By preview 1, e7b0a50f.
+  private static final String WITH_ELECTIONS = "format-1-with-elections"; // By preview 2, 5cb8cbb0.
+  private static final String WITH_LOCKS = "format-1-with-locks"; // By preview 3, 9e963e32.
+  private static final String WITH_WAITERS = "format-1-with-waiters"; // By preview 4, 0df07b70.
   private static final String OF_PREVIEW_5 = "format-1-of-8e6f48c4";
   private static final String OF_PREVIEW_6 = "format-1-of-36870d83";
   private static final String OF_PREVIEW_7 = "format-1-of-05cf67cb";
@@ -58,6 +61,7 @@ class StoredDataTest {
   private static final String OF_PREVIEW_9 = "format-1-of-7feed2a3";
   private static final String OF_PREVIEW_10 = "format-1-of-c176913e";
   private static final String OF_PREVIEW_11 = "format-1-of-49e97f29";
+  private static final String OF_84397C41 = "format-1-of-84397c41";
   private static final Keys KEYS = new Keys("orders");
   private static final ActorId VACATED = ActorId.of("cart-1");
   private static final List<ActorId> PLACED =
@@ -114,7 +118,8 @@ class StoredDataTest {
   @ParameterizedTest
   @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68", WITH_LOCKS + ", 71",
       WITH_WAITERS + ", 72", OF_PREVIEW_5 + ", 79", OF_PREVIEW_6 + ", 83", OF_PREVIEW_7 + ", 86",
-      OF_PREVIEW_8 + ", 93", OF_PREVIEW_9 + ", 84", OF_PREVIEW_10 + ", 87", OF_PREVIEW_11 + ", 72"})
+      OF_PREVIEW_8 + ", 93", OF_PREVIEW_9 + ", 84", OF_PREVIEW_10 + ", 87", OF_PREVIEW_11 + ", 72",
+      OF_84397C41 + ", 80"})
   void all_journal_events_of_an_earlier_build_are_readable(String name, long events) throws IOException {
     JournalReader journal = new JournalReader(open(name), KEYS);
     assertThat(journal.read(Versionstamp.NONE, Long.MAX_VALUE, event -> {})).isEqualTo(events);
@@ -155,7 +160,7 @@ class StoredDataTest {
   @ParameterizedTest
   @CsvSource({WITH_LOCKS + ", 1", WITH_WAITERS + ", 2", OF_PREVIEW_5 + ", 2", OF_PREVIEW_6 + ", 2",
       OF_PREVIEW_7 + ", 2", OF_PREVIEW_8 + ", 2", OF_PREVIEW_9 + ", 2", OF_PREVIEW_10 + ", 2",
-      OF_PREVIEW_11 + ", 2"})
+      OF_PREVIEW_11 + ", 2", OF_84397C41 + ", 2"})
   void a_member_takes_over_actors_and_continues_lock_terms_from_the_data_of_an_earlier_build(String name,
       long orderTerm) throws IOException {
     MemoryStore store = open(name);
@@ -183,7 +188,8 @@ class StoredDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {OF_PREVIEW_6, OF_PREVIEW_7, OF_PREVIEW_8, OF_PREVIEW_9, OF_PREVIEW_10, OF_PREVIEW_11})
+  @ValueSource(strings = {OF_PREVIEW_6, OF_PREVIEW_7, OF_PREVIEW_8, OF_PREVIEW_9, OF_PREVIEW_10, OF_PREVIEW_11,
+      OF_84397C41})
   void a_member_takes_over_the_claim_of_a_process_that_died_before_it_placed_the_required_actors(String name)
       throws IOException {
     MemoryStore store = open(name);
@@ -216,7 +222,8 @@ class StoredDataTest {
       OF_PREVIEW_8 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       OF_PREVIEW_9 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       OF_PREVIEW_10 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
-      OF_PREVIEW_11 + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
+      OF_PREVIEW_11 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
+      OF_84397C41 + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
   void values_of_an_earlier_build_are_reencoded_to_the_same_bytes(String name, String kinds) throws IOException {
     Set<String> compared = new HashSet<>();
     entries(name).forEach((key, value) -> REENCODERS.forEach((kind, reencoder) -> {
