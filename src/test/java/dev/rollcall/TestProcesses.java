@@ -1,5 +1,9 @@
 package dev.rollcall;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -22,5 +26,20 @@ public final class TestProcesses {
     builder.environment().keySet().removeIf(name -> !INHERITED.matcher(name).matches());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     return builder;
+  }
+
+  /** Reports the calling test as not run unless this optional program is on the path. */
+  public static void assumeInstalled(String tool) throws InterruptedException {
+    boolean isInstalled;
+    try {
+      isInstalled =
+          builder(tool, "--version").redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start().waitFor() == 0;
+    } catch (IOException e) {
+      isInstalled = false;
+    }
+    if (!isInstalled) {
+      TestOutput.show("A test is not run: the path has no working " + tool);
+    }
+    assumeTrue(isInstalled, "not run: there is no " + tool);
   }
 }

@@ -2,6 +2,7 @@ package dev.rollcall.tools.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.TestProcesses;
 import dev.rollcall.conformance.exec.ChildProcess;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
@@ -50,7 +51,7 @@ class MembershipPortTest {
 
   @BeforeEach
   void readExample() throws IOException, InterruptedException {
-    OtherLanguagesTest.assumeInstalled("python3");
+    TestProcesses.assumeInstalled("python3");
     example = Files.readString(Path.of("../examples/membership.py"));
   }
 

@@ -1,13 +1,11 @@
 package dev.rollcall.tools.verify;
 
+import static dev.rollcall.TestProcesses.assumeInstalled;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rollcall.TestOutput;
 import dev.rollcall.TestProcesses;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -25,20 +23,6 @@ class OtherLanguagesTest {
 
   @TempDir
   Path temp;
-
-  static void assumeInstalled(String tool) throws InterruptedException {
-    boolean isInstalled;
-    try {
-      isInstalled = TestProcesses.builder(tool, "--version").redirectErrorStream(true).redirectOutput(Redirect.DISCARD)
-          .start().waitFor() == 0;
-    } catch (IOException e) {
-      isInstalled = false;
-    }
-    if (!isInstalled) {
-      TestOutput.show("OtherLanguagesTest not run in part: the path has no working " + tool);
-    }
-    assumeTrue(isInstalled, "not run: there is no " + tool);
-  }
 
   private Path without(Path source, String guard) throws IOException {
     String text = Files.readString(source);
