@@ -45,8 +45,8 @@ jobs:
           - {step: tests, jdk: 25, minutes: 30}
     steps: &run-step
       - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0 # The steps released and slow compile earlier releases.
+      - name: Fetch the previous release
+        run: git fetch --depth=1 origin "$(cat .ci/previous-release)"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -110,8 +110,6 @@ jobs:
       FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
       - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -178,8 +176,8 @@ jobs:
       FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
       - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0
+      - name: Fetch the previous release
+        run: git fetch --depth=1 origin "$(cat .ci/previous-release)"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

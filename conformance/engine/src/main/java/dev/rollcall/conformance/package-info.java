@@ -4,8 +4,8 @@
  * <h2>Supported API</h2>
  *
  * <p>Programs may rely on the types below and on their public nested types. The list includes every public type that
- * they permit or use in a signature. <b>Every other type is internal</b>, even if it is public, and may change or
- * disappear in any release. A supported record gains no component.
+ * they permit or use in a signature. If a release changes one of them incompatibly, its changelog has the upgrade step.
+ * <b>Every other type is internal</b>, even if it is public, and may change or disappear in any release.
  *
  * <ul>
  *   <li>{@link dev.rollcall.conformance}: Conformance, ConformanceTests, Proofs
@@ -16,21 +16,16 @@
  *       EffectCoverage, ExplorableSystem, Exploration, ExploreOptions, Explorer, GraphDigest, ReplayedSystem,
  *       StoreFault, Variant
  *   <li>{@link dev.rollcall.conformance.model}: Manifest, ModelCheck.Result, ModelSet, Pin
- *   <li>{@link dev.rollcall.conformance.preflight}: Preflight
  *   <li>{@link dev.rollcall.conformance.prove}: CrossCheck, Inference, Proof
  *   <li>{@link dev.rollcall.conformance.replay}: ActionCoverage, ActionInstance, Difference, DivergenceReport,
  *       PrefixShrinker.Failure, ReplayResult, Replayer, StepCheck.Mismatch, StepResult, SystemUnderTest,
  *       UnreplayableTraceException
- *   <li>{@link dev.rollcall.conformance.report}: Checkout, MessageRow, Progress, ReportPage.Guarantee,
- *       ReportPage.Style, ReportPage.Track, Verdict
  *   <li>{@link dev.rollcall.conformance.tlc}: ActionLabel, CheckResult, ConfigFile, Evaluator.FalseConjunct,
  *       Expression.Place, Outcome, ProgressListener, RunStats, SpecInfo, StateHandle, TlcMessage, TlcRun, Transition,
  *       TransitionListener
- *   <li>{@link dev.rollcall.conformance.trace}: ItfLimits, ItfOptions, ItfWriter, Trace, TraceHeader, TraceSource,
- *       TraceState, TraceStream, Value, VariableMap
+ *   <li>{@link dev.rollcall.conformance.trace}: ItfLimits, ItfOptions, Trace, TraceHeader, TraceSource, TraceState,
+ *       TraceStream, Value, VariableMap
  *   <li>{@link dev.rollcall.conformance.validate}: Rejection, TraceValidator, Validation
- *   <li>{@link dev.rollcall.conformance.verify}: Implementation, OtherStore, RunPage, SimulationStage,
- *       StageResult, Systems, Verification, VerifyOptions
  * </ul>
  */
 package dev.rollcall.conformance;

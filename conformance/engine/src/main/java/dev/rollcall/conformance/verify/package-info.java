@@ -2,8 +2,8 @@
  * Verifies an implementation against a TLA+ specification in one run with one verdict. Start with
  * {@link dev.rollcall.conformance.verify.Verification#run}, and with {@code CheckOrder}, which lists its steps.
  *
- * <p>This package has the supported types, and the stages that use them. Each stage has its parts in a subpackage,
- * which depends only on the earlier subpackages:
+ * <p>This package has the entry points, and the stages that they use. Each stage has its parts in a subpackage, which
+ * depends only on the earlier subpackages:
  *
  * <ol>
  *   <li>{@code Plan} decides what the run checks, with the parts in {@code plan}.

@@ -25,7 +25,7 @@ public interface MemberBuild {
     return Protocol.standard();
   }
 
-  /** Returns false for the previous release, to which the checks of internal state and transactions do not apply. */
+  /** Returns false for the previous release, which is not checked for fairness or by the rules for transactions. */
   default boolean isCurrent() {
     return true;
   }

@@ -1,21 +1,18 @@
-package dev.rollcall.tools.simulate.releases;
+package dev.rollcall.tools.simulate.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.rollcall.tools.simulate.cluster.MemberActions;
-import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.function.Function;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs each {@link UserProgram} and the {@link SimulatedPrograms}, most of which some build once broke. */
+/** Regression tests of whole applications: each {@link UserProgram} and the {@link SimulatedPrograms}. */
 @Tag("slow")
-class ReleasedProgramsTest {
+class UserProgramsTest {
   private record Case(Class<? extends UserProgram> program, String result) {}
 
   private static final List<Case> CASES = List.of(
@@ -29,7 +26,11 @@ class ReleasedProgramsTest {
       new Case(UserProgram.LeaveWithoutScheduler.class, "host after the leave: n1"),
       new Case(UserProgram.ResigningJob.class, "starts: 2"));
 
-  private record Regression(String name, Function<SimulatedPrograms, String> program, String right) {}
+  private interface Simulated {
+    String run(SimulatedPrograms programs) throws Exception;
+  }
+
+  private record Regression(String name, Simulated program, String result) {}
 
   private static final List<Regression> REGRESSIONS = List.of(
       new Regression("coldBurst", SimulatedPrograms::coldBurst, "answered within 800 ms: 60"),
@@ -52,7 +53,8 @@ class ReleasedProgramsTest {
       new Regression("wrongSecretRestarts", SimulatedPrograms::wrongSecretRestarts, "stays"),
       new Regression("wrongSecretRenamed", SimulatedPrograms::wrongSecretRenamed, "stays"),
       new Regression("stuckBesideTraffic", SimulatedPrograms::stuckBesideTraffic, "needs a restart"),
-      new Regression("blockedCountOfElection", SimulatedPrograms::blockedCountOfElection, "[primaryElected, leaseLost]"),
+      new Regression("blockedCountOfElection", SimulatedPrograms::blockedCountOfElection,
+          "[primaryElected, leaseLost]"),
       new Regression("placementsUnreadable", FailoverPrograms::placementsUnreadable, "a new primary"),
       new Regression("probesStartedTwice", FailoverPrograms::probesStartedTwice, "a new primary"),
       new Regression("arrivalsUnreadable", FailoverPrograms::arrivalsUnreadable, "backs off"));
@@ -60,12 +62,12 @@ class ReleasedProgramsTest {
   @TestFactory
   List<DynamicTest> each_simulated_program_gives_its_result() {
     return REGRESSIONS.stream().map(each -> dynamicTest(each.name,
-        () -> assertThat(simulate(each, MemberActions.STANDARD)).isEqualTo(each.right))).toList();
+        () -> assertThat(simulate(each)).isEqualTo(each.result))).toList();
   }
 
-  private static String simulate(Regression regression, MemberBuild build) {
-    try (SimulatedPrograms programs = new SimulatedPrograms(build)) {
-      return regression.program.apply(programs);
+  private static String simulate(Regression regression) throws Exception {
+    try (SimulatedPrograms programs = new SimulatedPrograms()) {
+      return regression.program.run(programs);
     }
   }
 

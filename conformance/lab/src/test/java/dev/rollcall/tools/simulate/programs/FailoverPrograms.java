@@ -1,4 +1,4 @@
-package dev.rollcall.tools.simulate.releases;
+package dev.rollcall.tools.simulate.programs;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;

@@ -1,4 +1,4 @@
-package dev.rollcall.tools.api;
+package dev.rollcall.tools.compatibility;
 
 import java.util.Collection;
 import java.util.List;
@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Describes an API as lines of text. Each line is either a feature or a requirement on users, such as an abstract
- * method to implement.
+ * Describes commands and their output as lines of text. Each line is either a feature or a requirement on users, such
+ * as a required option.
  */
 final class Listing {
   private static final String OFFERS = ": ";
@@ -36,23 +36,15 @@ final class Listing {
     return lines;
   }
 
-  /**
-   * Returns the breaking changes in a newer listing: removed features, and new requirements on existing classes or
-   * commands.
-   */
+  /** Returns the breaking changes in a newer listing: removed features, and new requirements of existing commands. */
   List<String> brokenBy(Listing now) {
     Set<String> subjects = lines.stream().map(Listing::subject).collect(Collectors.toSet());
-    Stream<String> lost = lines.stream().filter(line -> !isRequirement(line) && !now.isOffered(line))
+    Stream<String> lost = lines.stream().filter(line -> !isRequirement(line) && !now.lines.contains(line))
         .map(line -> "no longer offered: " + line);
     Stream<String> required = now.lines.stream()
         .filter(line -> isRequirement(line) && !lines.contains(line) && subjects.contains(subject(line)))
         .map(line -> "newly required: " + line);
     return Stream.concat(lost, required).toList();
-  }
-
-  private boolean isOffered(String line) {
-    // Making a protected member public is compatible.
-    return lines.contains(line) || lines.contains(line.replace(OFFERS + "protected ", OFFERS));
   }
 
   private static boolean isRequirement(String line) {

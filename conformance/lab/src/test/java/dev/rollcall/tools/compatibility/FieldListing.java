@@ -1,4 +1,4 @@
-package dev.rollcall.tools.api;
+package dev.rollcall.tools.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;

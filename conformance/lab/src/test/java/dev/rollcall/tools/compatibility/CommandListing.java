@@ -1,4 +1,4 @@
-package dev.rollcall.tools.api;
+package dev.rollcall.tools.compatibility;
 
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package dev.rollcall.tools.simulate.releases;
+package dev.rollcall.tools.simulate.upgrade;
 
 import static dev.rollcall.tools.simulate.cluster.Fleets.awaitRecovery;
 
@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Four members contend for a lock or election. Two of them run an earlier release. Not thread-safe. */
+/** Four members contend for a lock or election. Two of them run the previous release. Not thread-safe. */
 final class MixedContention {
   private static final String NAME = "shared";
   private static final Duration HOLD = Duration.ofMillis(20);
@@ -29,10 +29,10 @@ final class MixedContention {
 
   record Grant(FleetMember member, long term, Runnable release) {}
 
-  MixedContention(EarlierBuild earlier, boolean isLock, Duration roundTrip) {
+  MixedContention(PreviousBuild previous, boolean isLock, Duration roundTrip) {
     this.isLock = isLock;
     this.fleet = Fleets.checked(MembershipConfig.DEFAULT, false, 1);
-    for (MemberBuild build : List.of(earlier, earlier, MemberActions.STANDARD, MemberActions.STANDARD)) {
+    for (MemberBuild build : List.of(previous, previous, MemberActions.STANDARD, MemberActions.STANDARD)) {
       fleet.useBuilds((node, time) -> build);
       fleet.add().start();
     }

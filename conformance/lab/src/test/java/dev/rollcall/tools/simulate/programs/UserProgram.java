@@ -1,4 +1,4 @@
-package dev.rollcall.tools.simulate.releases;
+package dev.rollcall.tools.simulate.programs;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
@@ -32,11 +32,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * An application with slow or failing callbacks, and no other faults. It uses only the public API of the release for
- * which it is written. All timeouts are defaults, and its delays are measured in leases.
+ * An application with slow or failing callbacks, and no other faults. It uses only the public API, on real threads.
+ * All timeouts are defaults, and its delays are measured in leases.
  */
 public abstract class UserProgram implements Callable<String> {
-  static final String OVERLAP = "the same work ran on two members at once";
+  private static final String OVERLAP = "the same work ran on two members at once";
   private static final Duration LEASE = MembershipConfig.DEFAULT.leaseDuration();
   private static final Duration TIMEOUT = LEASE.multipliedBy(30);
   private static final ActorId SHARD = ActorId.of("shard");

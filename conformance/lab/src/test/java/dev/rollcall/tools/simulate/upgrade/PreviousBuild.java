@@ -1,4 +1,4 @@
-package dev.rollcall.tools.simulate.releases;
+package dev.rollcall.tools.simulate.upgrade;
 
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterLock;
@@ -7,7 +7,9 @@ import dev.rollcall.Election;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.PrimaryInfo;
 import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.PrimaryFence;
@@ -18,6 +20,7 @@ import dev.rollcall.runtime.Platform;
 import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
+import dev.rollcall.tools.compatibility.Release;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import java.lang.reflect.Proxy;
@@ -26,37 +29,53 @@ import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * An earlier release of Rollcall, loaded by its own class loader because its class names match the current ones. Only
- * the store packages are shared. {@link Releases} compiles it. Thread-safe.
+ * The previous release of Rollcall, loaded by its own class loader because its class names match the current ones. Only
+ * the store packages are shared. Thread-safe.
  */
-public final class EarlierBuild implements MemberBuild {
+final class PreviousBuild implements MemberBuild {
   private final Loader loader;
-  private final BuildBridge toEarlier;
-  private final BuildBridge toToday;
+  private final BuildBridge toPrevious;
+  private final BuildBridge toCurrent;
 
-  public EarlierBuild(String commit) {
-    this.loader = new Loader(BuildBridge.unchecked(Releases.OF_PROJECT.classes(commit).toUri()::toURL));
-    this.toEarlier = new BuildBridge(loader, Map.of(
+  PreviousBuild() {
+    this.loader = new Loader(BuildBridge.unchecked(Release.PREVIOUS.library().toUri()::toURL));
+    this.toPrevious = new BuildBridge(loader, Map.of(
         "protocol.schema.Keys", keys -> create("protocol.schema.Keys", Fleet.CLUSTER),
         "protocol.journal.Journal", journal -> journal == Journal.OFF ? constant("protocol.journal.Journal", "OFF")
             : call("protocol.journal.Journal", "keeping", Duration.ofDays(1)),
-        "PlacementStrategy", this::earlierStrategy,
-        "runtime.loop.Supervisor", today -> create("runtime.loop.Supervisor",
-            (Consumer<Throwable>) ((Supervisor) today)::report)));
-    this.toToday = toEarlier.back(EarlierBuild.class.getClassLoader(), Map.of(
+        "PlacementStrategy", this::previousStrategy,
+        "runtime.loop.Supervisor", current -> create("runtime.loop.Supervisor",
+            (Consumer<Throwable>) ((Supervisor) current)::report)));
+    this.toCurrent = toPrevious.back(PreviousBuild.class.getClassLoader(), Map.of(
         // Substitute an empty heartbeat history: it cannot be copied between builds, and no check needs it.
-        "detector.HeartbeatHistory", history -> HeartbeatHistory.NONE));
+        "detector.HeartbeatHistory", history -> HeartbeatHistory.NONE,
+        "MembershipView", this::currentView));
   }
 
-  private Object earlierStrategy(Object strategy) {
+  private interface PreviousView {
+    long number();
+
+    SortedSet<NodeId> members();
+
+    long incarnation(NodeId node);
+  }
+
+  /** Also copies the incarnations, which are not a component of the record. */
+  private MembershipView currentView(Object view) {
+    PreviousView previous = toCurrent.as(PreviousView.class, view);
+    return new MembershipView(previous.number(), previous.members(), previous::incarnation);
+  }
+
+  private Object previousStrategy(Object strategy) {
     return strategy instanceof LeastLoaded ? create("LeastLoaded")
-        : BuildBridge.unchecked(() -> toEarlier.as(loader.type("PlacementStrategy"), strategy));
+        : BuildBridge.unchecked(() -> toPrevious.as(loader.type("PlacementStrategy"), strategy));
   }
 
   @Override
@@ -67,10 +86,10 @@ public final class EarlierBuild implements MemberBuild {
   @Override
   public Started start(Assembly assembly) {
     NodeContext context = assembly.context();
-    Driver driver = open(Driver.class, "runtime.MemberDriver", toEarlier.same(context),
+    Driver driver = open(Driver.class, "runtime.MemberDriver", toPrevious.same(context),
         call("protocol.Protocol", "standard"), constant("migration.ActorActions", "STANDARD"),
-        toEarlier.same(assembly.settings()),
-        toEarlier.named("runtime.MemberEnvironment", shaped(assembly.environment())));
+        toPrevious.same(assembly.settings()),
+        toPrevious.named("runtime.MemberEnvironment", withPoolByName(assembly.environment())));
     Platform platform = assembly.platform();
     platform.timer().start(driver::runTimers, () -> {});
     platform.loop().start(driver::run, () -> {
@@ -84,6 +103,7 @@ public final class EarlierBuild implements MemberBuild {
           case "state" -> driver.state();
           case "health" -> driver.health();
           case "view" -> driver.process().view();
+          case "primary" -> driver.primary();
           case "isPrimary" -> driver.process().isPrimary(context.reading());
           case "fence" -> Optional.of(driver.process()).filter(process -> process.isPrimary(context.reading()))
               .map(process -> PrimaryFence.of(context, process));
@@ -94,16 +114,16 @@ public final class EarlierBuild implements MemberBuild {
           case "equals" -> proxy == arguments[0];
           default -> throw new UnsupportedOperationException(method.getName());
         }), driver::process, request -> {
-          throw new UnsupportedOperationException("an earlier release cannot take the request " + request);
+          throw new UnsupportedOperationException("the previous release cannot take the request " + request);
         });
   }
 
-  /** The pool must accept the release's own enum. */
+  /** Lets the pool accept the previous release's {@code Purpose}, which is another class. */
   @SuppressWarnings("unchecked")
-  private static MemberEnvironment shaped(MemberEnvironment today) {
-    Function<Enum<?>, Executor> byName = purpose -> today.executors().pool().apply(Purpose.valueOf(purpose.name()));
-    return new MemberEnvironment(today.code(),
-        today.executors().withPool((Function<Purpose, Executor>) (Function<?, Executor>) byName), today.options());
+  private static MemberEnvironment withPoolByName(MemberEnvironment current) {
+    Function<Enum<?>, Executor> byName = purpose -> current.executors().pool().apply(Purpose.valueOf(purpose.name()));
+    return new MemberEnvironment(current.code(),
+        current.executors().withPool((Function<Purpose, Executor>) (Function<?, Executor>) byName), current.options());
   }
 
   private static <T> T woken(Platform platform, T result) {
@@ -111,7 +131,7 @@ public final class EarlierBuild implements MemberBuild {
     return result;
   }
 
-  /** The methods of an earlier {@code MemberDriver}. Its {@code RunningMember} needs real threads. */
+  /** The methods of the previous release's {@code MemberDriver} that a simulated process needs. */
   public interface Driver {
     long run();
 
@@ -127,6 +147,8 @@ public final class EarlierBuild implements MemberBuild {
 
     MemberHealth health();
 
+    Optional<PrimaryInfo> primary();
+
     Actors actors();
 
     Election election(String name);
@@ -136,9 +158,9 @@ public final class EarlierBuild implements MemberBuild {
     void close();
   }
 
-  /** Instantiates a class of the earlier release, and adapts it to an interface that uses the current types. */
-  public <T> T open(Class<T> as, String type, Object... arguments) {
-    return toToday.as(as, create(type, arguments));
+  /** Instantiates a class of the previous release, and adapts it to an interface that uses the current types. */
+  <T> T open(Class<T> as, String type, Object... arguments) {
+    return toCurrent.as(as, create(type, arguments));
   }
 
   private Object create(String type, Object... arguments) {
@@ -152,7 +174,7 @@ public final class EarlierBuild implements MemberBuild {
     });
   }
 
-  /** Calls a static method of the earlier release. */
+  /** Calls a static method of the previous release. */
   private Object call(String type, String method, Object... arguments) {
     return BuildBridge.unchecked(() -> BuildBridge.method(loader.type(type), method, arguments.length)
         .invoke(null, arguments));
@@ -162,11 +184,10 @@ public final class EarlierBuild implements MemberBuild {
     return BuildBridge.unchecked(() -> loader.type(type).getField(name).get(null));
   }
 
-  /** Loads Rollcall's classes from the earlier release, except for the store packages, which come from the parent. */
+  /** Loads Rollcall's classes from the previous release, but prefers the parent for the store packages. */
   private static final class Loader extends URLClassLoader {
     Loader(URL classes) {
-      super(new URL[] {classes, EarlierBuild.class.getProtectionDomain().getCodeSource().getLocation()},
-          EarlierBuild.class.getClassLoader());
+      super(new URL[] {classes}, PreviousBuild.class.getClassLoader());
     }
 
     Class<?> type(String name) throws ClassNotFoundException {

@@ -1,4 +1,4 @@
-package dev.rollcall.tools.simulate.releases;
+package dev.rollcall.tools.simulate.upgrade;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.MembershipListener;
@@ -27,11 +27,11 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /**
- * A random fault schedule with rolling upgrades and downgrades between an earlier release and the current build. A
- * process always restarts with the version currently installed on its node. Deterministic; not thread-safe.
+ * A random fault schedule with rolling upgrades and downgrades between the previous release and the current build. A
+ * process always restarts with the build currently installed on its node. Deterministic; not thread-safe.
  */
 final class RandomUpgrade {
-  /** Recorded in {@link #steps} when leadership passes between processes of different Rollcall versions. */
+  /** Recorded in {@link #steps} when leadership passes between processes of different builds. */
   static final String SUCCEEDS_OTHER_BUILD = "succeeds a leader of the other build";
 
   private static final int NODES = 5;
@@ -39,9 +39,9 @@ final class RandomUpgrade {
   private static final Duration SLOW = Duration.ofMillis(100);
   private static final Duration LASTS = Duration.ofMinutes(5);
 
-  private final MemberBuild earlier;
+  private final MemberBuild previous;
   private final SplittableRandom random;
-  private final boolean earlierFirst;
+  private final boolean previousFirst;
   /** The start time of each rolling upgrade or downgrade. */
   private final List<Duration> changes = new ArrayList<>();
   /** The delay between the upgrades of two consecutive nodes. */
@@ -51,21 +51,21 @@ final class RandomUpgrade {
   private MemoryStore store;
   private int skipped;
 
-  /** @param rates the relative frequencies of faults and requests, like {@link ScheduleGenerator#RATES} */
-  RandomUpgrade(long seed, MemberBuild earlier, Map<ScheduledAction, Double> rates) {
-    this.earlier = earlier;
+  RandomUpgrade(long seed, MemberBuild previous) {
+    this.previous = previous;
     this.random = new SplittableRandom(seed);
-    this.earlierFirst = random.nextInt(4) > 0;
+    this.previousFirst = random.nextInt(4) > 0;
     this.gap = Duration.ofSeconds(1 + random.nextInt(60));
     for (int left = 1 + random.nextInt(3); left > 0; left--) {
       changes.add(upTo(LASTS));
     }
+    Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
+    rates.put(ScheduledAction.CAMPAIGN, 10.0);
     Schedule faults = new ScheduleGenerator(NODES, LASTS, rates).generate(seed);
     List<Entry> entries = new ArrayList<>(faults.entries());
     changes.forEach(change -> restartAll(entries, change));
     pauseSome(entries, faults.config().leaseDuration());
-    // Use no latency, because members that run earlier releases lose their leases on slow links to the store.
-    this.schedule = faults.with(entries).withLinks(Schedule.NO_LATENCY);
+    this.schedule = faults.with(entries);
   }
 
   private Duration upTo(Duration max) {
@@ -98,9 +98,9 @@ final class RandomUpgrade {
     return change.plus(gap.multipliedBy(Integer.parseInt(node.value().substring(1)) % NODES));
   }
 
-  private boolean isEarlier(NodeId node, Duration time) {
+  private boolean isPrevious(NodeId node, Duration time) {
     long changed = changes.stream().filter(change -> at(change, node).compareTo(time) <= 0).count();
-    return earlierFirst == (changed % 2 == 0);
+    return previousFirst == (changed % 2 == 0);
   }
 
   SimulationResult run() {
@@ -110,18 +110,18 @@ final class RandomUpgrade {
   private SimulationResult run(Schedule part, boolean recordsTimeline) {
     Simulation simulation = new Simulation(part, MemberActions.STANDARD, recordsTimeline);
     MemberBuild current = Builds.withListener(this::countingSkips);
-    Map<NodeId, Boolean> runsEarlier = new HashMap<>();
+    Map<NodeId, Boolean> runsPrevious = new HashMap<>();
     simulation.fleet().useBuilds((node, time) -> {
-      runsEarlier.put(node, isEarlier(node, time));
-      return runsEarlier.get(node) ? earlier : current;
+      runsPrevious.put(node, isPrevious(node, time));
+      return runsPrevious.get(node) ? previous : current;
     });
-    simulation.fleet().afterEachStep((member, step) -> steps.get(runsEarlier.get(member.node())).add(step));
+    simulation.fleet().afterEachStep((member, step) -> steps.get(runsPrevious.get(member.node())).add(step));
     simulation.fleet().afterEachStep((member, step) -> {
       if (step.equals("ElectPrimary")) {
         wakeFormerPrimary(simulation.fleet(), member);
       }
     });
-    recordSuccessions(simulation.fleet(), runsEarlier);
+    recordSuccessions(simulation.fleet(), runsPrevious);
     SimulationResult result = simulation.run();
     store = new MemoryStore(simulation.contents(), () -> 0);
     return result;
@@ -137,12 +137,12 @@ final class RandomUpgrade {
     });
   }
 
-  private void recordSuccessions(Fleet fleet, Map<NodeId, Boolean> runsEarlier) {
-    Map<ActorId, Boolean> ledByEarlier = new HashMap<>();
+  private void recordSuccessions(Fleet fleet, Map<NodeId, Boolean> runsPrevious) {
+    Map<ActorId, Boolean> ledByPrevious = new HashMap<>();
     fleet.afterEachRun(() -> fleet.members().stream().filter(FleetMember::isRunning).forEach(member -> {
-      Boolean build = runsEarlier.get(member.node());
+      Boolean build = runsPrevious.get(member.node());
       for (ActorId election : fleet.elections().fences(member).keySet()) {
-        Boolean before = ledByEarlier.put(election, build);
+        Boolean before = ledByPrevious.put(election, build);
         if (before != null && !before.equals(build)) {
           steps.get(build).add(SUCCEEDS_OTHER_BUILD);
         }
@@ -164,7 +164,7 @@ final class RandomUpgrade {
     }
   }
 
-  /** Returns the performed steps by build. The key is true for the earlier release and false for the current build. */
+  /** Returns the performed steps by build. The key is true for the previous release and false for the current build. */
   Map<Boolean, Set<String>> steps() {
     return steps;
   }
@@ -184,7 +184,7 @@ final class RandomUpgrade {
     Schedule smallest = Shrinker.shrink(schedule, part -> run(part, false).broken().equals(failure.broken()));
     SimulationResult result = run(smallest, true);
     return "seed " + schedule.seed() + ", "
-        + (earlierFirst ? "the earlier" : "the current") + " build first, changes at "
+        + (previousFirst ? "the previous" : "the current") + " build first, changes at "
         + changes + ", from node to node " + gap + "\n" + String.join("\n", result.timeline()) + "\n"
         + result.violations();
   }

@@ -1,4 +1,4 @@
-package dev.rollcall.tools.simulate.releases;
+package dev.rollcall.tools.simulate.upgrade;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationHandler;
@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -21,7 +22,6 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -50,7 +50,7 @@ final class BuildBridge {
     return back;
   }
 
-  /** Returns whether each Rollcall version loads its own copy of the class, so that instances must be converted. */
+  /** Returns whether each build loads its own copy of the class, so that instances must be converted. */
   static boolean isTranslated(String name) {
     return name.startsWith(ROOT) && !name.startsWith(ROOT + "store.");
   }
@@ -60,7 +60,7 @@ final class BuildBridge {
   private record Result(Object original, Object translated) {}
 
   /** How to copy a record between builds: the target's constructor, and the source's accessor for each argument. */
-  private record Shape(Constructor<?> constructor, Type[] types, List<Optional<Method>> accessors) {}
+  private record Shape(Constructor<?> constructor, Type[] types, List<Method> accessors) {}
 
   /** Converts the value to the target build's class of the same name. */
   Object same(Object value) {
@@ -121,32 +121,22 @@ final class BuildBridge {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] raw = new Class<?>[components.length];
     Type[] types = new Type[components.length];
-    List<Optional<Method>> accessors = new ArrayList<>();
+    List<Method> accessors = new ArrayList<>();
     for (int i = 0; i < components.length; i++) {
       raw[i] = components[i].getType();
       types[i] = components[i].getGenericType();
-      accessors.add(Optional.ofNullable(method(from, components[i].getName(), 0)));
+      accessors.add(Objects.requireNonNull(method(from, components[i].getName(), 0),
+          () -> "the builds' components of " + type.getName() + " differ; give PreviousBuild a converter for it"));
     }
     return unchecked(() -> new Shape(type.getDeclaredConstructor(raw), types, accessors));
   }
 
-  /** Copies a record. Components that the source lacks default to 0, false, an empty list or a false predicate. */
   private Object copy(Shape shape, Object value) throws ReflectiveOperationException {
     Object[] arguments = new Object[shape.types.length];
     for (int i = 0; i < arguments.length; i++) {
-      Optional<Method> accessor = shape.accessors.get(i);
-      arguments[i] = accessor.isPresent() ? to(shape.types[i], accessor.get().invoke(value))
-          : missing(shape.types[i]);
+      arguments[i] = to(shape.types[i], shape.accessors.get(i).invoke(value));
     }
     return shape.constructor.newInstance(arguments);
-  }
-
-  private Object missing(Type type) {
-    if (type.getTypeName().startsWith("java.util.function.Predicate<")) {
-      return (Predicate<Object>) any -> false;
-    }
-    return type == long.class ? (Object) 0L : type == boolean.class ? (Object) false
-        : type.getTypeName().startsWith("java.util.List<") ? List.of() : to(type, null);
   }
 
   /** Returns the public method with the given name and parameter count, or null if there is none. */

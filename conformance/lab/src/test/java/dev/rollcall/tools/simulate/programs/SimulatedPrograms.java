@@ -1,4 +1,4 @@
-package dev.rollcall.tools.simulate.releases;
+package dev.rollcall.tools.simulate.programs;
 
 import static dev.rollcall.tools.simulate.cluster.Fleets.timeouts;
 
@@ -28,6 +28,7 @@ import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.Fleets;
+import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import java.lang.reflect.Field;
 import java.time.Duration;
@@ -45,9 +46,9 @@ import java.util.stream.Stream;
 
 /**
  * Applications with default settings whose result depends on timing or cost, so they run in virtual time and report
- * counts. Each instance runs one program on one build.
+ * counts. Each instance runs one program.
  */
-public final class SimulatedPrograms implements AutoCloseable {
+final class SimulatedPrograms implements AutoCloseable {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final Duration ROUND_TRIP = Duration.ofMillis(2);
   private static final ActorId SHARD = ActorId.of("shard");
@@ -59,15 +60,10 @@ public final class SimulatedPrograms implements AutoCloseable {
     }
   };
 
-  private final MemberBuild build;
   private final Fleet fleet = Fleets.checked(CONFIG, false, 1);
 
-  public SimulatedPrograms(MemberBuild build) {
-    this.build = build;
-  }
-
   /** 60 handlers of 200 ms each wait for a shard that is opening. */
-  public String coldBurst() {
+  String coldBurst() {
     Actors actors = join(builder -> builder.actorFactory((shard, fence) -> {
       block(500);
       return () -> {};
@@ -80,12 +76,12 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** One handler of 15 ms is among 4,000 of 0.02 ms. */
-  public String quickHandlers() {
+  String quickHandlers() {
     return backlog(false, 4_000, i -> i == 3_000 ? Duration.ofMillis(15) : Duration.ofNanos(20_000));
   }
 
-  /** 40 handlers of 5 ms rely on their order. Releases before preview 7 ignore the option for that. */
-  public String orderedBacklog() {
+  /** 40 handlers of 5 ms rely on their order. */
+  String orderedBacklog() {
     return backlog(true, 40, i -> Duration.ofMillis(5));
   }
 
@@ -105,7 +101,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** Two hosts rebalance with a strategy that fills the fullest node first. */
-  public String packing() {
+  String packing() {
     AtomicBoolean hasRestarted = new AtomicBoolean();
     UnaryOperator<MemberBuilder> host = builder -> builder.placement(new Packing(200)).rebalance(true)
         .actorFactory((shard, fence) -> () -> hasRestarted.set(true));
@@ -116,7 +112,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** A host crashes, and the strategy's service is down for a lease. It also bans a client after 50 calls. */
-  public String rateLimitedStrategy() {
+  String rateLimitedStrategy() {
     AtomicBoolean isDown = new AtomicBoolean();
     AtomicInteger calls = new AtomicInteger();
     UnaryOperator<MemberBuilder> host = builder -> builder.actorFactory(IDLE_WORKERS).placement((candidates, loads) -> {
@@ -144,7 +140,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** The only host leaves, and the strategy asks for a new one when it is offered none. */
-  public String scaleFromZero() {
+  String scaleFromZero() {
     AtomicBoolean needsHost = new AtomicBoolean();
     PlacementStrategy strategy = (candidates, loads) -> {
       needsHost.compareAndSet(false, loads.isEmpty());
@@ -164,7 +160,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** The store grants read versions after 4 s, which is longer than the timeout of a step. */
-  public String busyStore() {
+  String busyStore() {
     FleetMember host = join(builder -> builder.actorFactory(IDLE_WORKERS));
     ClusterMember member = host.api();
     await(member.actors().activate(SHARD));
@@ -177,14 +173,14 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** A member is closed with lookups queued. If it searches the queue for each, closing takes quadratic time. */
-  public String closeWithLookups() {
+  String closeWithLookups() throws ReflectiveOperationException {
     List<Runnable> neverRun = new ArrayList<>();
     FleetMember member = joinWith(all -> new Assembly(all.context(), all.settings(),
         Environments.withWorkers(all.environment(), neverRun::add), all.platform(), all.leaveOnClose()));
     Actors actors = member.api().actors();
     List<CompletableFuture<?>> lookups = new ArrayList<>();
     IntStream.range(0, 1000).forEach(i -> lookups.add(actors.locate(ActorId.of("shard" + i))));
-    CountingQueue queue = BuildBridge.unchecked(() -> CountingQueue.replaceQueueOf(neverRun.get(0)));
+    CountingQueue queue = CountingQueue.replaceQueueOf(neverRun.get(0));
     member.crash();
     fleet.time().pass(CONFIG.leaseDuration());
     return "cancelled: " + lookups.stream().filter(CompletableFuture::isCompletedExceptionally).count()
@@ -218,7 +214,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** 400 shards open in 0.4 of a lease each, 16 at a time. The first asks for more memory than the heap has. */
-  public String queuedStartsAfterOom() {
+  String queuedStartsAfterOom() {
     return queuedStarts(400, (builder, start) -> builder.actorFactory((shard, fence) -> {
       start.run();
       return () -> {};
@@ -226,7 +222,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** The same with 40 shards, which a listener starts one at a time. */
-  public String queuedCallbacksAfterOom() {
+  String queuedCallbacksAfterOom() {
     return queuedStarts(40, (builder, start) -> builder.actorListener(new ActorListener() {
       @Override
       public void activated(ActorId actor, long epoch) {
@@ -247,12 +243,12 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** An activation waits for the application's busy pool, right after an oversized allocation. */
-  public String busyPoolAfterOom() {
+  String busyPoolAfterOom() {
     return busyPool(0);
   }
 
   /** The same, ten leases after the allocation. */
-  public String busyPoolLongAfterOom() {
+  String busyPoolLongAfterOom() {
     return busyPool(10);
   }
 
@@ -265,7 +261,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** After an oversized allocation, the application keeps a lock open that it has lost in a pause. */
-  public String heldLockAfterOom() {
+  String heldLockAfterOom() {
     FleetMember member = join(builder -> builder.listener(OVERSIZED_BUFFER));
     await(member.api().lock("invoices").acquireAsync());
     member.pause();
@@ -275,7 +271,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** After an oversized allocation, the placement strategy waits for its service for eight leases. */
-  public String slowStrategyAfterOom() {
+  String slowStrategyAfterOom() {
     FleetMember member =
         join(builder -> builder.listener(OVERSIZED_BUFFER).hostsActors(true).placement((candidates, loads) -> {
           block(CONFIG.leaseDuration().toMillis() * 8);
@@ -286,7 +282,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** After an oversized allocation, one store call hangs. Every two leases, another actor opens in half a lease. */
-  public String stuckBesideTraffic() {
+  String stuckBesideTraffic() {
     long lease = CONFIG.leaseDuration().toMillis();
     AtomicBoolean losesCall = new AtomicBoolean();
     FleetMember member = join(store -> new ForwardingStore(store) {
@@ -312,7 +308,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** A member becomes primary, and its metrics block for three leases while they count that event. */
-  public String blockedCountOfElection() {
+  String blockedCountOfElection() {
     List<String> events = new ArrayList<>();
     AtomicBoolean blocks = new AtomicBoolean();
     FleetMember first = join(builder -> builder);
@@ -352,7 +348,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** A firewall keeps n4 out. The other three stop for five failure timeouts, and start again. */
-  public String keptOutDuringMaintenance() {
+  String keptOutDuringMaintenance() {
     List<FleetMember> sound = withKeptOutNode(3);
     sound.forEach(member -> await(member.leave()));
     fleet.time().pass(timeouts(fleet, 5, 0));
@@ -364,7 +360,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** n2 is kept out until the only member has left. Its address works from then on, but no peer can show that. */
-  public String healedJoinerAlone() {
+  String healedJoinerAlone() {
     healKeptOutNode();
     return viewAfterFifteenLeases();
   }
@@ -377,12 +373,12 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** That healed node serves alone, and a process with a wrong secret starts beside it. */
-  public String wrongSecret() {
+  String wrongSecret() {
     return besideWrongSecret(wrong -> wrong);
   }
 
   /** The same, but that process is restarted because it does not become ready. */
-  public String wrongSecretRestarts() {
+  String wrongSecretRestarts() {
     return besideWrongSecret(wrong -> {
       wrong.crash();
       return wrong;
@@ -390,7 +386,7 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   /** The same, but its replacement has a new id. */
-  public String wrongSecretRenamed() {
+  String wrongSecretRenamed() {
     return besideWrongSecret(wrong -> {
       wrong.crash();
       return fleet.add();
@@ -418,7 +414,6 @@ public final class SimulatedPrograms implements AutoCloseable {
   /** Starts the given number of sound members, which it returns, and one more node that their probes do not reach. */
   private List<FleetMember> withKeptOutNode(int count) {
     fleet.network().enableProbes();
-    fleet.useBuilds((node, time) -> build);
     List<FleetMember> sound = Stream.generate(fleet::add).limit(count).toList();
     sound.forEach(member -> await(startAwaitingProbes(member)));
     FleetMember firewalled = fleet.add();
@@ -456,8 +451,8 @@ public final class SimulatedPrograms implements AutoCloseable {
   }
 
   FleetMember joinWith(UnaryOperator<Assembly> change) {
-    fleet.useBuilds((node, time) -> Builds.replacing(MemberBuild.class, build, "start",
-        arguments -> build.start(change.apply((Assembly) arguments[0]))));
+    fleet.useBuilds((node, time) -> Builds.replacing(MemberBuild.class, MemberActions.STANDARD, "start",
+        arguments -> MemberActions.STANDARD.start(change.apply((Assembly) arguments[0]))));
     FleetMember member = fleet.add();
     member.latency(new Latency(ROUND_TRIP, Duration.ZERO));
     member.start();
