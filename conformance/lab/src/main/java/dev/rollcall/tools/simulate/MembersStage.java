@@ -70,9 +70,6 @@ public final class MembersStage implements SimulationStage {
   /** One in this many random schedules runs with the journal. */
   private static final int JOURNAL_INTERVAL = 8;
   private static final int SEEDS_PER_WORKER_SCHEDULE = 16;
-  private static final int SEEDS_PER_UNREADABLE_KEYS_SCHEDULE = 6;
-  /** The rate of each of the two faults. Together, they are about a third of a schedule's faults and requests. */
-  private static final double UNREADABLE_KEYS_RATE = 8;
   /** Each variant of a scenario runs with one seed for this many random schedules. */
   private static final int SEEDS_PER_SCENARIO_SEED = 48;
   private static final int MAX_SCENARIO_SEEDS = 4;
@@ -164,11 +161,7 @@ public final class MembersStage implements SimulationStage {
   Result run(VerifyOptions options, List<Trace> traces, Map<String, Schedule> lasting, int seeds,
       IntFunction<Progress> progress) throws IOException {
     long began = System.nanoTime();
-    Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.WITH_APPLICATIONS);
-    ScheduleGenerator.OPT_IN.forEach(action -> rates.put(action, 1.0));
-    List<Supplier<Run>> jobs = new ArrayList<>(randomRuns("seed ", rates, seeds));
-    ScheduleGenerator.UNREADABLE_KEYS.forEach(action -> rates.put(action, UNREADABLE_KEYS_RATE));
-    jobs.addAll(randomRuns("unreadable keys, seed ", rates, seeds / SEEDS_PER_UNREADABLE_KEYS_SCHEDULE));
+    List<Supplier<Run>> jobs = new ArrayList<>(randomRuns(seeds));
     IntStream.rangeClosed(1, testsUpperLayers ? seeds / SEEDS_PER_WORKER_SCHEDULE : 0).forEach(seed -> {
       jobs.add(() -> run("an outage of workers, seed " + seed, WorkerSchedules.outage(seed), false));
       jobs.add(() -> run("a leave during starts, seed " + seed, WorkerSchedules.leave(seed), false));
@@ -198,12 +191,13 @@ public final class MembersStage implements SimulationStage {
         failure, missed, runs.stream().flatMap(run -> run.taken().stream()).collect(Collectors.toSet()));
   }
 
-  /** @param origin what precedes the seed in the name of a run */
-  private List<Supplier<Run>> randomRuns(String origin, Map<ScheduledAction, Double> rates, int seeds) {
+  private List<Supplier<Run>> randomRuns(int seeds) {
+    Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.WITH_APPLICATIONS);
+    ScheduleGenerator.OPT_IN.forEach(action -> rates.put(action, 1.0));
     ScheduleGenerator generator = new ScheduleGenerator(NODES, LASTS, rates);
     IntPredicate keepsJournal = seed -> seed % JOURNAL_INTERVAL == 0;
     return IntStream.rangeClosed(1, seeds).filter(seed -> testsUpperLayers || keepsJournal.test(seed))
-        .<Supplier<Run>>mapToObj(seed -> () -> run(origin + seed, generator.generate(seed), keepsJournal.test(seed)))
+        .<Supplier<Run>>mapToObj(seed -> () -> run("seed " + seed, generator.generate(seed), keepsJournal.test(seed)))
         .toList();
   }
 

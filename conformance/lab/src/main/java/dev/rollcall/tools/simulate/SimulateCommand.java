@@ -71,7 +71,6 @@ import picocli.CommandLine.Spec;
         "  scripts/rollcall simulate --seed 42 --save schedule.json",
         "  scripts/rollcall simulate --faults NodeCrash=10,SlowStore=0",
         "  scripts/rollcall simulate --faults Campaign=10",
-        "  scripts/rollcall simulate --faults FailReads=8,HangReads=8",
         "  scripts/rollcall simulate --scenario all --first-seed 5000 --minutes 10",
         "  scripts/rollcall simulate --without SendHeartbeat.alive"})
 public final class SimulateCommand implements Callable<Integer> {
@@ -144,8 +143,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Option(names = "--faults", paramLabel = "NAME=RATE", split = ",",
       description = "Relative rates of these faults or requests in random schedules. A fault with rate 0 is never "
-          + "chosen at random, but may still be part of another fault. ScheduledAction.java has the defaults. "
-          + "FailReads and HangReads, which make some kinds of key unreadable, are off by default.")
+          + "chosen at random, but may still be part of another fault. ScheduledAction.java has the defaults.")
   private Map<String, Double> faults = Map.of();
 
   @Mixin
@@ -201,7 +199,6 @@ public final class SimulateCommand implements Callable<Integer> {
   private Map<ScheduledAction, Double> rates() {
     Map<ScheduledAction, Double> rates = new TreeMap<>(ScheduleGenerator.WITH_APPLICATIONS);
     ScheduleGenerator.OPT_IN.forEach(fault -> rates.put(fault, 0.0));
-    ScheduleGenerator.UNREADABLE_KEYS.forEach(fault -> rates.put(fault, 0.0));
     faults.forEach((name, rate) -> {
       ScheduledAction fault = rates.keySet().stream().filter(known -> known.toString().equals(name)).findFirst()
           .orElseThrow(() -> new BadInputException("--faults: no fault is named " + name + "; give some of "

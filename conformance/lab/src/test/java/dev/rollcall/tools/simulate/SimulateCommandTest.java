@@ -33,8 +33,8 @@ class SimulateCommandTest {
   void the_summary_counts_the_injected_faults() {
     CommandRun run = simulate("--seeds 5");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
-    assertThat(run.out()).contains("fault or request", "NodeCrash", "ok   0 of 5 schedules failed; ",
-        "times faster than real time");
+    assertThat(run.out()).contains("fault or request", "NodeCrash", "FailReads", "HangReads",
+        "ok   0 of 5 schedules failed; ", "times faster than real time");
   }
 
   @Test
@@ -117,8 +117,8 @@ class SimulateCommandTest {
   @Tag("slow")
   void the_rate_of_each_fault_can_be_chosen() {
     assertThat(simulate("--seeds 3 --faults NodeCrash=3,SlowStore=0").out()).contains("NodeCrash")
-        .doesNotContain("SlowStore", "FailReads", "HangReads");
-    assertThat(simulate("--seeds 3 --faults FailReads=20,HangReads=20").out()).contains("FailReads", "HangReads");
+        .doesNotContain("SlowStore");
+    assertThat(simulate("--seeds 3 --faults Campaign=20").out()).contains("Campaign");
     assertThat(simulate("--faults Explosion=1").err())
         .startsWith("error: --faults: no fault is named Explosion; give some of NodeStart, ").contains("ActivateActor");
     assertThat(simulate("--faults NodeCrash=-1").err()).contains("NodeCrash is -1.0; give a number from 0 to 1000");

@@ -71,7 +71,10 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
   private record Snapshots(MemorySnapshot before, MemorySnapshot after) {}
 
-  /** Where a transaction throws. No schedule has this fault, so that seeds keep their meaning. */
+  /**
+   * Where a transaction throws. Only scenarios have this fault: a member may then need a restart, whereas after a
+   * schedule every member must recover by itself.
+   */
   public enum ThrowPoint {
     IN_BEGIN, IN_READ, BEFORE_COMMIT, AFTER_COMMIT
   }

@@ -1,14 +1,10 @@
 package dev.rollcall.tools.simulate.scenario;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 
 /** A scenario's call of the API, whose result may still be pending. Not thread-safe. */
 final class Call<T> {
-  private static final Duration SERVING_INTERVAL = Duration.ofMillis(10);
-
   private final ScriptedProcess caller;
   private final String text;
   private final CompletableFuture<T> future;
@@ -53,20 +49,5 @@ final class Call<T> {
   boolean cancel() {
     caller.run().log("* " + text + " is cancelled");
     return future.cancel(false);
-  }
-
-  /**
-   * Polls the future in a callback, with a {@code get} that is interrupted at once. A plain {@code get} also waits in
-   * virtual time, but returns earlier, which would change the runs of these scenarios' seeds.
-   */
-  void get() throws InterruptedException, ExecutionException {
-    while (!future.isDone() && !caller.hasCrashed()) {
-      Thread.currentThread().interrupt();
-      try {
-        future.get();
-      } catch (InterruptedException e) {
-        caller.threads().sleep(SERVING_INTERVAL);
-      }
-    }
   }
 }

@@ -168,7 +168,7 @@ final class HandoverScenarios extends Script {
     ScriptedMember n1 = member(oneOf(LISTENER, PARALLEL_LISTENER, WORKER));
     ScriptedMember n2 = member();
     boolean moves = oneOf(false, true);
-    n1.on("start x", () -> (moves ? n1.move("x", n2) : n1.deactivate("x")).get());
+    n1.on("start x", () -> (moves ? n1.move("x", n2) : n1.deactivate("x")).future().get());
 
     n1.mayOverlapAfter(Duration.ZERO);
     n1.activate("x");

@@ -266,7 +266,7 @@ final class RequestScenarios extends Script {
   void a_callback_can_wait_for_a_stop_that_is_queued_behind_it() {
     ScriptedMember n1 = member(LISTENER);
     n1.take("x");
-    n1.on("start y", () -> n1.deactivate("x").get());
+    n1.on("start y", () -> n1.deactivate("x").future().get());
 
     n1.take("y");
     await(not(n1.owns("x")));

@@ -41,13 +41,9 @@ public final class ScheduleGenerator {
   public static final Set<ScheduledAction> OPT_IN = Set.of(ScheduledAction.CAMPAIGN, ScheduledAction.PRIMARY_RESIGN,
       ScheduledAction.STEP_CLOCK, ScheduledAction.NODE_CLOSE);
 
-  /** The faults that make keys unreadable. They too appear only if the caller gives them a rate. */
-  public static final Set<ScheduledAction> UNREADABLE_KEYS =
-      Set.of(ScheduledAction.FAIL_READS, ScheduledAction.HANG_READS);
-
   /**
-   * The relative frequencies of API calls and callback faults. These are generated last, so that enabling them does not
-   * change the other faults that a seed produces.
+   * The relative frequencies of API calls and callback faults. These are drawn last, so that they can be placed just
+   * before the other faults.
    */
   private static final Map<ScheduledAction, Double> APPLICATION_RATES = Map.of(ScheduledAction.CALL_API, 5.0,
       ScheduledAction.SLOW_CALLBACKS, 1.0, ScheduledAction.FAIL_CALLBACKS, 1.0, ScheduledAction.REENTER_CALLBACKS, 1.0,

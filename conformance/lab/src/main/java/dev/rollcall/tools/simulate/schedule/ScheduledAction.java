@@ -64,9 +64,9 @@ public enum ScheduledAction {
   /** Makes watches fail. */
   FAIL_WATCHES(0.3, Argument.RATE),
   /** Makes reads of one kind of key fail at once. Other keys stay readable, and all can be written. */
-  FAIL_READS(0, Argument.KEYS),
+  FAIL_READS(1, Argument.KEYS),
   /** Makes reads of one kind of key hang until their transaction times out, as when its storage server is down. */
-  HANG_READS(0, Argument.KEYS),
+  HANG_READS(1, Argument.KEYS),
   /**
    * After the given time, rolls the store back to its contents at this entry. Safety checks are then suspended until
    * the cluster has recovered.

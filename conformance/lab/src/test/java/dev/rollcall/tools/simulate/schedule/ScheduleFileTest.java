@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.tools.simulate.schedule.ScheduleFile.BadScheduleException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -20,9 +18,7 @@ class ScheduleFileTest {
 
   @Test
   void a_schedule_is_unchanged_by_writing_and_reading_it() {
-    Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.WITH_APPLICATIONS);
-    ScheduleGenerator.UNREADABLE_KEYS.forEach(fault -> rates.put(fault, 1.0));
-    ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), rates);
+    ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.WITH_APPLICATIONS);
     for (long seed = 1; seed <= 200; seed++) {
       Schedule schedule = generator.generate(seed);
       String text = ScheduleFile.write(schedule);

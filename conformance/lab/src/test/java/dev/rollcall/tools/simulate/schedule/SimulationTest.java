@@ -82,8 +82,7 @@ class SimulationTest {
   }
 
   static Stream<ScheduledAction> faults() {
-    return Stream.concat(ScheduleGenerator.RATES.keySet().stream(), ScheduleGenerator.UNREADABLE_KEYS.stream())
-        .sorted();
+    return ScheduleGenerator.RATES.keySet().stream().sorted();
   }
 
   @ParameterizedTest
@@ -146,10 +145,8 @@ class SimulationTest {
 
   @Test
   void random_schedules_make_every_kind_of_key_unreadable_in_both_ways() {
-    for (ScheduledAction fault : ScheduleGenerator.UNREADABLE_KEYS) {
-      ScheduleGenerator only = new ScheduleGenerator(3, MINUTES, Map.of(fault, 1.0));
-
-      assertThat(LongStream.rangeClosed(1, 20).mapToObj(only::generate).flatMap(each -> each.entries().stream())
+    for (ScheduledAction fault : List.of(ScheduledAction.FAIL_READS, ScheduledAction.HANG_READS)) {
+      assertThat(LongStream.rangeClosed(1, 200).mapToObj(GENERATOR::generate).flatMap(each -> each.entries().stream())
           .filter(entry -> entry.action() == fault).map(Entry::argument)).containsAll(UnreadableKeys.KINDS.keySet());
     }
   }
