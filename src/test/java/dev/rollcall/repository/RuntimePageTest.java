@@ -32,7 +32,6 @@ class RuntimePageTest {
     return CODE.matcher(row.split("\\|")[1]).results().map(found -> found.group(1));
   }
 
-  /** A code without a severity would be reported first. */
   @Test
   void the_health_issues_of_the_manual_exist_and_are_in_the_reported_order() throws IOException {
     List<String> listed = rows("troubleshooting.md", REMEDIES).stream().flatMap(RuntimePageTest::issues).toList();

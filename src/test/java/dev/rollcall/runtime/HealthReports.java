@@ -4,6 +4,7 @@ import dev.rollcall.Complaint;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.store.memory.MemoryStore;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ public final class HealthReports {
   public static MemberHealth withAllIssues() {
     MemberContext member = new ManualMember("n1", new MemoryStore()).core();
     return new HealthReport(member, List.of(), () -> false,
-        () -> Stream.of(Complaint.Code.values()).map(code -> new Complaint(code, ""))).read(member.process());
+        () -> Stream.of(Complaint.Code.values()).sorted(Comparator.reverseOrder()).map(code -> new Complaint(code, "")))
+        .read(member.process());
   }
 }
