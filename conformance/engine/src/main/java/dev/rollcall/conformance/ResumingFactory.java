@@ -1,6 +1,7 @@
 package dev.rollcall.conformance;
 
 import dev.rollcall.conformance.replay.Choices;
+import dev.rollcall.conformance.replay.StepRequest;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.trace.Trace;
@@ -39,10 +40,10 @@ final class ResumingFactory implements SystemUnderTest.Factory {
     Choices choices = new Choices(factory, system, header);
     try {
       for (TraceState next : prefix.states().subList(1, prefix.states().size())) {
-        StepResult result = system.perform(next.action(), choices.request(next), next.vars());
-        if (result instanceof StepResult.Refused) {
+        StepRequest request = choices.request(next);
+        if (system.perform(request) instanceof StepResult.Refused) {
           // The prefix has been replayed before, so the system refuses only the choices.
-          system.perform(next.action(), choices.requestWithoutChoices(next), next.vars());
+          system.perform(request.withoutChoices());
         }
       }
       return system;

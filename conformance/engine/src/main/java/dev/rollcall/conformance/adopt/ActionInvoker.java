@@ -2,10 +2,10 @@ package dev.rollcall.conformance.adopt;
 
 import dev.rollcall.conformance.adopt.TypeConversion.Unconvertible;
 import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepRequest;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
-import dev.rollcall.conformance.trace.Picks;
 import dev.rollcall.conformance.trace.Value;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
@@ -19,12 +19,12 @@ import java.util.Set;
 /** Performs steps by invoking the {@link SpecAction} methods of an adapter. Immutable. */
 record ActionInvoker(Map<String, SpecMember<SpecAction>> byName) {
 
-  StepResult perform(Object target, String name, Map<String, Value> params, Map<String, Value> wanted) {
-    SpecMember<SpecAction> action = byName.get(name);
+  StepResult perform(Object target, StepRequest step) {
+    SpecMember<SpecAction> action = byName.get(step.action());
     if (action == null) {
-      throw new UnknownActionException(name, byName.keySet());
+      throw new UnknownActionException(step.action(), byName.keySet());
     }
-    Object[] arguments = arguments(action, params, wanted);
+    Object[] arguments = arguments(action, step);
     Object returned;
     try {
       returned = action.call().on(target, arguments);
@@ -65,16 +65,16 @@ record ActionInvoker(Map<String, SpecMember<SpecAction>> byName) {
     return StepResult.performed();
   }
 
-  private static Object[] arguments(
-      SpecMember<SpecAction> action, Map<String, Value> params, Map<String, Value> wanted) {
+  private static Object[] arguments(SpecMember<SpecAction> action, StepRequest step) {
+    Map<String, Value> params = step.paramsAndChoices();
     Object[] arguments = new Object[action.parameters().size()];
     Iterator<Map.Entry<String, Value>> inOrder = params.entrySet().iterator();
     for (int i = 0; i < arguments.length; i++) {
       AdapterParameter parameter = action.parameters().get(i);
       Value value;
       if (parameter.hint()) {
-        value = wanted.get(parameter.name());
-      } else if (params instanceof Picks || !inOrder.hasNext()) {
+        value = step.wanted().get(parameter.name());
+      } else if (step.arePicks() || !inOrder.hasNext()) {
         value = params.get(parameter.name());
         if (value == null) {
           throw new BadParameterException(action.name(), parameter.name(), "a value for it", "nothing");
@@ -93,7 +93,7 @@ record ActionInvoker(Map<String, SpecMember<SpecAction>> byName) {
         throw new BadParameterException(action.name(), parameter.name(), e.getMessage(), value);
       }
     }
-    if (inOrder.hasNext() && !(params instanceof Picks)) {
+    if (inOrder.hasNext() && !step.arePicks()) {
       throw parameterMismatch(action, params);
     }
     return arguments;

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.explore.StoreFault;
 import dev.rollcall.conformance.explore.StoreFault.Kind;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.StepCheck;
+import dev.rollcall.conformance.replay.StepRequest;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
@@ -102,7 +103,12 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
 
   @Override
   public StepResult perform(String action, Map<String, Value> params, Map<String, Value> wanted) {
-    return actions.perform(state.target(), action, params, wanted);
+    return perform(new StepRequest(action, params, wanted));
+  }
+
+  @Override
+  public StepResult perform(StepRequest step) {
+    return actions.perform(state.target(), step);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.explore;
 
 import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepRequest;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
@@ -203,6 +204,11 @@ public final class ReplayedSystem implements ExplorableSystem {
   @Override
   public StepResult perform(String action, Map<String, Value> params, Map<String, Value> wanted) {
     return (StepResult) take(new Step(action, params, system -> system.perform(action, params, wanted)));
+  }
+
+  @Override
+  public StepResult perform(StepRequest step) {
+    return (StepResult) take(new Step(step.action(), step.paramsAndChoices(), system -> system.perform(step)));
   }
 
   @Override

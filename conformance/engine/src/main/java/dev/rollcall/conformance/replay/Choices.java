@@ -3,8 +3,6 @@ package dev.rollcall.conformance.replay;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
 import dev.rollcall.conformance.trace.Nondeterminism;
-import dev.rollcall.conformance.trace.NondeterministicParams;
-import dev.rollcall.conformance.trace.Picks;
 import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.StatePaths;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -12,7 +10,6 @@ import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -32,26 +29,21 @@ public final class Choices {
     this.header = header;
   }
 
-  /** Returns the parameters that exploration would send for a step, with its choices if the system takes them. */
-  public Map<String, Value> request(TraceState step) {
-    Map<String, Value> asked = requestWithoutChoices(step);
-    return sent(step).isEmpty() ? asked : NondeterministicParams.of(withChoices(asked, step), sent(step), List.of());
-  }
-
-  /** Returns the parameters of a step, except those that the system chooses itself. */
-  public Map<String, Value> requestWithoutChoices(TraceState step) {
-    return step.params() instanceof Picks || system.chosenParameters(step.action()).isEmpty() ? step.params()
+  /** Returns the request for a step. It omits the parameters that the system chooses itself, as exploration does. */
+  public StepRequest request(TraceState step) {
+    Map<String, Value> asked = step.arePicks() || system.chosenParameters(step.action()).isEmpty() ? step.params()
         : ActionInstance.asked(system, step.action(), step.params()).params();
+    return new StepRequest(step.action(), asked, step.arePicks(), sent(step), step.vars());
   }
 
   private Map<String, Value> sent(TraceState step) {
-    return factory.takesChoices() ? Nondeterminism.of(step).choices() : Map.of();
+    return factory.takesChoices() ? step.nondeterminism().choices() : Map.of();
   }
 
-  private Map<String, Value> withChoices(Map<String, Value> params, TraceState step) {
-    Map<String, Value> all = new LinkedHashMap<>(params);
+  private String stepWithChoices(TraceState step) {
+    Map<String, Value> all = new LinkedHashMap<>(step.params());
     all.putAll(sent(step));
-    return all;
+    return TraceState.step(step.action(), all);
   }
 
   /**
@@ -59,15 +51,14 @@ public final class Choices {
    * in a trace that records none.
    */
   Optional<Mismatch> perform(TraceState step, StepCheck check) {
-    Optional<Mismatch> found = check.perform(step.action(), request(step), step.vars());
+    Optional<Mismatch> found = check.perform(request(step));
     boolean refusesChoices = found.isPresent() && found.get().kind() == Kind.REFUSED && !sent(step).isEmpty();
     return refusesChoices && succeedsWithoutChoices(step, check) ? Optional.empty() : found;
   }
 
   private boolean succeedsWithoutChoices(TraceState step, StepCheck check) {
     Map<String, Value> observed = UnobservedVariables.omittedFrom(step, factory);
-    return check.take(step.action(), requestWithoutChoices(step), step.vars(), observed).isEmpty()
-        && check.compareReturned(step).isEmpty();
+    return check.take(request(step).withoutChoices(), observed).isEmpty() && check.compareReturned(step).isEmpty();
   }
 
   /**
@@ -92,8 +83,8 @@ public final class Choices {
             + " one of them. To decide, use " + Remedy.of("explore or verify", "Conformance.check") + ".");
       }
     }
-    return previous.isEmpty() || sent(step).isEmpty() ? noted : noted.withNote(
-        "With its choices, the step is " + TraceState.step(step.action(), withChoices(step.params(), step)) + ".");
+    return previous.isEmpty() || sent(step).isEmpty() ? noted
+        : noted.withNote("With its choices, the step is " + stepWithChoices(step) + ".");
   }
 
   /** Returns the step's alternative that matches the system's variables. An unlisted value matches any value. */
@@ -104,7 +95,7 @@ public final class Choices {
     Map<String, Value> observed = UnobservedVariables.omittedFrom(step, factory);
     Map<String, Value> actual = new HashMap<>(observed);
     mismatch.details().differences().forEach(each -> actual.put(each.variable(), each.actual()));
-    for (Map<String, Value> alternative : Nondeterminism.of(step).alternatives()) {
+    for (Map<String, Value> alternative : step.nondeterminism().alternatives()) {
       Map<String, Value> allowed = new HashMap<>(observed);
       StatePaths.without(alternative, StatePaths.ignoredIn(header))
           .forEach((name, value) -> allowed.replace(name, isUnlisted(value) ? actual.get(name) : value));

@@ -2,7 +2,6 @@ package dev.rollcall.conformance.replay;
 
 import dev.rollcall.conformance.replay.Difference.VariableDifference;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
-import dev.rollcall.conformance.trace.Picks;
 import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
@@ -12,7 +11,7 @@ final class ForeignTraces {
   private ForeignTraces() {}
 
   static void requireAction(TraceState state) {
-    if (!state.hasAction() && state.params() instanceof Picks) {
+    if (!state.hasAction() && state.arePicks()) {
       // Picks show that the tool did record the step, so the advice below would not help.
       throw new UnreplayableTraceException("the action that leads here has an empty name. With --mbt, Quint writes"
           + " that for a branch of any { ... } that calls no named action. Name the branch: move it into an action"

@@ -15,8 +15,8 @@ final class Lasso {
    */
   static void close(TraceState last, TraceState loop, Map<String, Value> observed, StepCheck check) {
     boolean isNamed = loop.index() > 0 && loop.hasAction();
-    if (!loop.vars().equals(last.vars())
-        && !(isNamed && check.take(loop.action(), loop.params(), loop.vars(), observed).isEmpty())) {
+    StepRequest back = new StepRequest(loop.action(), loop.params(), loop.arePicks(), Map.of(), loop.vars());
+    if (!loop.vars().equals(last.vars()) && !(isNamed && check.take(back, observed).isEmpty())) {
       throw new UnreplayableTraceException(
           "the trace loops back to state " + loop.index() + ", but does not name the action that leads there from here"
               + (isNamed ? ", and " + loop.step() + " does not lead there" : "")

@@ -39,6 +39,14 @@ public interface SystemUnderTest extends AutoCloseable {
   }
 
   /**
+   * Takes one step, for a system that must tell parameters from picks or choices. The default passes them all as
+   * parameters. A system that wraps another should forward this method.
+   */
+  default StepResult perform(StepRequest step) {
+    return perform(step.action(), step.paramsAndChoices(), step.wanted());
+  }
+
+  /**
    * Announces which disabled steps the engine will try next. It tries them in this order, and stops at the first that
    * fails its check. A remote system can send them in one round trip. The default ignores the hint.
    */

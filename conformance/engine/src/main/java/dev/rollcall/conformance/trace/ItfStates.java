@@ -34,8 +34,13 @@ final class ItfStates {
   private boolean requiresParams;
   private Step step;
   private Optional<SortedSet<String>> enabled;
+  private Nondeterminism nondeterminism;
 
-  private record Step(String action, Map<String, Value> params) {}
+  private record Step(String action, Map<String, Value> params, boolean arePicks) {
+    static Step ofPicks(String action, Map<String, Value> picks) {
+      return new Step(action, new TreeMap<>(picks), true);
+    }
+  }
 
   /** @param declaredVars the declared variables, or null to infer them from the first state */
   ItfStates(ItfInput in, ItfOptions options, Collection<String> declaredVars, Collection<String> constantNames) {
@@ -97,8 +102,9 @@ final class ItfStates {
   TraceState read() throws IOException {
     in.enterState(position);
     in.expect(JsonToken.START_OBJECT, "a state as an object");
-    step = new Step(position == 0 ? TraceState.INIT : TraceState.NO_ACTION, Map.of());
+    step = new Step(position == 0 ? TraceState.INIT : TraceState.NO_ACTION, Map.of(), false);
     enabled = Optional.empty();
+    nondeterminism = Nondeterminism.NONE;
     Map<String, Value> fields = new LinkedHashMap<>();
     while (in.next() != JsonToken.END_OBJECT) {
       String name = in.text();
@@ -122,8 +128,8 @@ final class ItfStates {
     }
     fields.keySet().removeAll(ignored);
     Map<String, Value> values = complete(fields);
-    TraceState state =
-        new TraceState(position, step.action(), step.params(), StatePaths.without(values, paths), enabled);
+    TraceState state = new TraceState(position, step.action(), step.params(), StatePaths.without(values, paths),
+        enabled, step.arePicks(), step.arePicks() ? Nondeterminism.NONE : nondeterminism);
     position++;
     return state;
   }
@@ -178,13 +184,13 @@ final class ItfStates {
       if (key.equals("index") && token != JsonToken.VALUE_NULL) {
         checkIndex(in.value());
       } else if (key.equals("action") && token == JsonToken.VALUE_STRING) {
-        step = new Step(in.text(), step.params());
+        step = new Step(in.text(), step.params(), step.arePicks());
       } else if (key.equals("params") && token == JsonToken.START_OBJECT) {
         in.next();
-        step = new Step(step.action(), in.fields());
+        step = new Step(step.action(), in.fields(), false);
       } else if (key.equals("picks") && token == JsonToken.START_OBJECT) {
         in.next();
-        step = new Step(step.action(), new Picks(in.fields()));
+        step = Step.ofPicks(step.action(), in.fields());
       } else if (key.equals("enabled") && token == JsonToken.START_ARRAY) {
         enabled = Optional.of(enabled());
       } else if (key.equals("choices") && token == JsonToken.START_OBJECT) {
@@ -196,7 +202,7 @@ final class ItfStates {
         in.skip();
       }
     }
-    step = new Step(step.action(), NondeterministicParams.of(step.params(), choices, alternatives));
+    nondeterminism = new Nondeterminism(choices, alternatives);
   }
 
   /** Checks that state indices are consecutive. They may start at any number. */
@@ -266,7 +272,7 @@ final class ItfStates {
             StatePaths.find(fields, given.params()).orElse(null), in));
       }
       return quintFields.entrySet().stream().filter(names -> fields.get(names.getKey()) instanceof Value.Str)
-          .findFirst().map(names -> new Step(
+          .findFirst().map(names -> Step.ofPicks(
               fields.get(names.getKey()).toString(), picked(fieldsOf(fields.get(names.getValue())))));
     }
 
@@ -285,7 +291,7 @@ final class ItfStates {
 
     private static Step step(Value action, Value params, ItfInput in) {
       if (action instanceof Value.Str name) {
-        return new Step(name.value(), new Picks(fieldsOf(params)));
+        return Step.ofPicks(name.value(), fieldsOf(params));
       }
       Map<String, Value> fields = new TreeMap<>(fieldsOf(action));
       for (String key : NAMES) {
@@ -298,7 +304,7 @@ final class ItfStates {
             }
           }
           fieldsOf(params).forEach(fields::putIfAbsent);
-          return new Step(name.value(), new Picks(fields));
+          return Step.ofPicks(name.value(), fields);
         }
       }
       throw in.fail("the action cannot be read from "
@@ -315,7 +321,7 @@ final class ItfStates {
           picks.put(name, Value.of("Some").equals(tag) ? fieldsOf(option).get("value") : option);
         }
       });
-      return new Picks(picks);
+      return picks;
     }
 
     private static Map<String, Value> fieldsOf(Value value) {

@@ -27,14 +27,10 @@ public record Nondeterminism(Map<String, Value> choices, List<Map<String, Value>
     alternatives = List.copyOf(alternatives);
   }
 
-  public static Nondeterminism of(TraceState state) {
-    return NondeterministicParams.carriedBy(state.params());
-  }
-
   /** Returns a copy of the state that records these choices and alternatives, and no others. */
   public TraceState recordedIn(TraceState state) {
-    return equals(of(state)) ? state : new TraceState(state.index(), state.action(),
-        NondeterministicParams.of(state.params(), choices, alternatives), state.vars(), state.enabled());
+    return equals(state.nondeterminism()) ? state : new TraceState(state.index(), state.action(), state.params(),
+        state.vars(), state.enabled(), state.arePicks(), this);
   }
 
   /** Returns a function from each result of a step to its {@link #alternatives}. */

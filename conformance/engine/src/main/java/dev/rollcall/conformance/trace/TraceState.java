@@ -17,17 +17,22 @@ import java.util.stream.Collectors;
  * @param index the state's position, 0 for the initial state, whose action is {@link #INIT}
  * @param action the TLA+ name of the action that led here, or {@link #NO_ACTION} where the tool that wrote the trace
  *     did not record one
- * @param params the action's parameters by name, in the order the spec quantifies them, or as {@link Picks}
+ * @param params the action's parameters by name, in the order the spec quantifies them unless they are picks
  * @param vars every variable of the spec, in the order the header declares them
  * @param enabled all steps enabled in this state, including self-loops, formatted by {@link #step(String, Map)}; empty
  *     if the trace does not record them
+ * @param arePicks whether {@code params} are the values that a tool such as Quint picked in the step. Picks are not in
+ *     declaration order, and may include values that the action does not take
+ * @param nondeterminism the step's choices and its other possible results
  */
 public record TraceState(
     int index,
     String action,
     Map<String, Value> params,
     Map<String, Value> vars,
-    Optional<SortedSet<String>> enabled) {
+    Optional<SortedSet<String>> enabled,
+    boolean arePicks,
+    Nondeterminism nondeterminism) {
 
   /** The action name of the initial state. */
   public static final String INIT = "Init";
@@ -37,10 +42,16 @@ public record TraceState(
 
   public TraceState {
     Objects.requireNonNull(action, "action");
-    params = params instanceof Picks || params instanceof NondeterministicParams ? params
-        : Collections.unmodifiableMap(new LinkedHashMap<>(params));
+    Objects.requireNonNull(nondeterminism, "nondeterminism");
+    params = Collections.unmodifiableMap(new LinkedHashMap<>(params));
     vars = Collections.unmodifiableMap(new LinkedHashMap<>(vars));
     enabled = enabled.map(TraceState::sorted);
+  }
+
+  /** Creates a state whose step has ordinary parameters, which determine its result. */
+  public TraceState(int index, String action, Map<String, Value> params, Map<String, Value> vars,
+      Optional<SortedSet<String>> enabled) {
+    this(index, action, params, vars, enabled, false, Nondeterminism.NONE);
   }
 
   /** Creates a state whose enabled steps are not recorded. */
@@ -81,11 +92,11 @@ public record TraceState(
 
   /** Returns a copy with another index, for renumbering a trace after steps were removed. */
   public TraceState at(int newIndex) {
-    return new TraceState(newIndex, action, params, vars, enabled);
+    return new TraceState(newIndex, action, params, vars, enabled, arePicks, nondeterminism);
   }
 
   /** Returns a copy that records the complete set of steps enabled in this state. */
   public TraceState withEnabled(Collection<String> steps) {
-    return new TraceState(index, action, params, vars, Optional.of(sorted(steps)));
+    return new TraceState(index, action, params, vars, Optional.of(sorted(steps)), arePicks, nondeterminism);
   }
 }

@@ -110,7 +110,7 @@ function guarantee({property, statement}, found) {
     [element("strong", {}, marked(holds(found), property)),
       element("span", {class: "statement"}, statement)],
     isOpen ? cell("bad", "Not proved") : provedIn.length ? cell("", "For any size", `in ${counted(provedIn.length, "proof")}`
-      + (provedIn.some(proof => proof.hypotheses?.length) ? ", under assumptions" : ""))
+      + (provedIn.some(proof => proof.hypotheses.length) ? ", under assumptions" : ""))
       : cell("quiet", "No proof in this run"),
     isViolatedBySpec ? cell("bad", "Violated", violatedIn.length ? `in ${violatedIn.map(model => model.name).join(", ")}` : "")
       : checked.length ? cell("", counted(checked.length, "model"), `with ${counted(sum(checked, "distinct"), "state")}`)

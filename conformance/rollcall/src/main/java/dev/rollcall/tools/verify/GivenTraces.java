@@ -167,7 +167,8 @@ final class GivenTraces {
     List<String> paths = StatePaths.ignoredIn(header);
     dump.states().forEach(state -> unmatched.removeIf(path -> StatePaths.find(state.vars(), path).isPresent()));
     return paths.isEmpty() ? dump : new Trace(header, dump.states().stream().map(state -> new TraceState(state.index(),
-        state.action(), state.params(), StatePaths.without(state.vars(), paths))).toList());
+        state.action(), state.params(), StatePaths.without(state.vars(), paths), Optional.empty(), state.arePicks(),
+        state.nondeterminism())).toList());
   }
 
   private TlcRun modelOf(Path dump) {

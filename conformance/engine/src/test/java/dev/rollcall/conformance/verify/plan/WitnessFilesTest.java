@@ -8,7 +8,7 @@ import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.tlc.SpecInfo;
-import dev.rollcall.conformance.trace.NondeterministicParams;
+import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
@@ -56,8 +56,9 @@ class WitnessFilesTest {
 
   @Test
   void a_witness_file_without_choices_is_up_to_date_but_one_with_other_choices_is_not() throws Exception {
-    Function<Integer, Trace> choosing = k -> new Trace(TRACE.header(), List.of(new TraceState(0, TraceState.INIT,
-        NondeterministicParams.of(Map.of(), Map.of("k", Value.of(k)), List.of()), Map.of("x", Value.of(1)))));
+    Function<Integer, Trace> choosing = k -> new Trace(TRACE.header(), List.of(
+        new Nondeterminism(Map.of("k", Value.of(k)), List.of())
+            .recordedIn(new TraceState(0, TraceState.INIT, Map.of(), Map.of("x", Value.of(1))))));
     files().write(WITNESS, TRACE);
     assertThat(files().difference(found(choosing.apply(1)), "rollcall export --witnesses")).isEmpty();
     files().write(WITNESS, choosing.apply(2));
