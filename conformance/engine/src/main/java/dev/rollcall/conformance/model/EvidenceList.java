@@ -63,14 +63,16 @@ public final class EvidenceList {
   }
 
   /**
-   * Returns whether the spec has a list, which may be damaged. Under {@link RequiredFiles}, any file of that name is
-   * the list. Otherwise the project may own the file, so it must be empty, have the header, or consist mostly of items.
+   * Returns whether the spec has a list, which may be damaged. With {@link Manifest#filesMustBeIntact}, any file of
+   * that name is the list. Otherwise the project may own the file.
    */
-  public static boolean existsIn(Path specDir) {
+  public static boolean existsIn(Manifest manifest, Path specDir) {
+    return manifest.filesMustBeIntact() ? Files.exists(specDir.resolve(FILE)) : isRecognizedIn(specDir);
+  }
+
+  /** Returns whether the file of that name is empty, has the header, or consists mostly of items. */
+  public static boolean isRecognizedIn(Path specDir) {
     Path file = specDir.resolve(FILE);
-    if (RequiredFiles.applyTo(specDir)) {
-      return Files.exists(file);
-    }
     try {
       List<String> lines =
           TextFile.readSource(file).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
@@ -97,9 +99,9 @@ public final class EvidenceList {
    *
    * @throws BadManifestException if the file is damaged
    */
-  public static SortedSet<Item> read(Path specDir) throws IOException {
+  public static SortedSet<Item> read(Manifest manifest, Path specDir) throws IOException {
     Path file = specDir.resolve(FILE);
-    List<String> lines = existsIn(specDir) ? TextFile.lines(file) : List.of();
+    List<String> lines = existsIn(manifest, specDir) ? TextFile.lines(file) : List.of();
     SortedSet<Item> items = new TreeSet<>();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();

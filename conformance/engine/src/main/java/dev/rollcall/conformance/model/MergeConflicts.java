@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /**
  * Lists the files of a spec and its traces that have conflict markers, and resolves the generated ones. Immutable.
  *
- * <p>Under {@link RequiredFiles}, every marker stops a run. Otherwise markers only explain why a spec cannot be read,
- * because one in a comment or in an unused file does no harm.
+ * <p>With {@link Manifest#filesMustBeIntact}, every marker stops a run. Otherwise markers only explain why a spec
+ * cannot be read, because one in a comment or in an unused file does no harm.
  *
  * @param acceptCommand the command that rewrites the generated files
  */
@@ -29,6 +29,7 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
       Pattern.compile("(?!.*_(BACKUP|BASE|LOCAL|REMOTE)_\\d+\\.)[^.].*\\.(tla|cfgs?|mutant|json|txt|md)");
   /** Distinguishes a generated index of the traces from a project's own page. */
   private static final String GENERATED_INDEX = "generates the traces and this page";
+  private static final Pattern FORBIDS_MARKERS = Pattern.compile("\"" + ManifestReader.INTACT + "\"\\s*:\\s*true");
 
   private record Conflict(Path file, int line, boolean isGenerated) {}
 
@@ -64,8 +65,17 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
 
   /** Like {@link #requireNone}, but only if the manifest forbids even harmless markers. */
   public void requireNoneIfForbidden() {
-    if (RequiredFiles.applyTo(specDir)) {
+    if (areForbidden()) {
       requireNone();
+    }
+  }
+
+  /** Searches the text of the manifest, because it cannot be parsed if it has markers itself. */
+  private boolean areForbidden() {
+    try {
+      return FORBIDS_MARKERS.matcher(TextFile.read(specDir.resolve(Manifest.FILE))).find();
+    } catch (IOException e) {
+      return false; // Reading the manifest reports this.
     }
   }
 

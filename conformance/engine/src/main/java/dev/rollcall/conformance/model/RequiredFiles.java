@@ -1,12 +1,9 @@
 package dev.rollcall.conformance.model;
 
-import dev.rollcall.conformance.trace.TextFile;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,20 +15,8 @@ public final class RequiredFiles {
   public static final String COUNTEREXAMPLES = "mutants/counterexamples.json";
   /** The remedy for a damaged generated file. Writing it anew would lose the record of what was accepted. */
   public static final String RESTORE = "The file is generated: restore it from version control";
-  static final String FIELD = "filesMustBeIntact";
-  /** A search of the text also finds the field in a manifest that has conflict markers. */
-  private static final Pattern IS_SET = Pattern.compile("\"" + FIELD + "\"\\s*:\\s*true");
 
   private RequiredFiles() {}
-
-  /** Returns whether the manifest sets the field. Without a readable manifest, it does not. */
-  public static boolean applyTo(Path specDir) {
-    try {
-      return IS_SET.matcher(TextFile.read(specDir.resolve(Manifest.FILE))).find();
-    } catch (IOException e) {
-      return false; // Reading the manifest reports this.
-    }
-  }
 
   /** Returns the files in which {@code --accept} records its results for every manifest. */
   static List<Path> results(Path specDir) {
@@ -40,11 +25,9 @@ public final class RequiredFiles {
 
   /** Requires the generated files of the engine, except for the witness traces. */
   static void requireIn(Path specDir) {
-    if (applyTo(specDir)) {
-      List<Path> files = new ArrayList<>(results(specDir));
-      files.add(specDir.resolve(EvidenceList.FILE));
-      require(files);
-    }
+    List<Path> files = new ArrayList<>(results(specDir));
+    files.add(specDir.resolve(EvidenceList.FILE));
+    require(files);
   }
 
   /** @throws BadManifestException if any of the files is missing; the message lists all that are */

@@ -41,10 +41,9 @@ public record Scope(List<String> names, Manifest whole, Manifest selected) {
     Predicate<Configured> belongs = entry -> owners.of(entry).stream().anyMatch(names::contains)
         || named.stream().anyMatch(model -> model.module().equals(entry.module()) && model.cfg().equals(entry.cfg()));
     Predicate<Proof> coversAny = proof -> models.stream().map(Model::name).anyMatch(proof.covers()::contains);
-    return new Scope(names, manifest, new Manifest(models, filter(manifest.walks(), belongs),
+    return new Scope(names, manifest, manifest.withEntries(models, filter(manifest.walks(), belongs),
         filter(manifest.witnesses(), belongs), filter(manifest.mutants(), belongs),
-        filter(manifest.proofs(), coversAny.or(belongs)), manifest.theoremsNeedEvidence(),
-        manifest.actionsNeedEvidence(), manifest.exemptions()));
+        filter(manifest.proofs(), coversAny.or(belongs))));
   }
 
   private static <T> List<T> filter(List<T> entries, Predicate<? super T> isKept) {

@@ -29,10 +29,10 @@ import java.util.Set;
  *
  * <ol>
  *   <li>Each witness still shows the {@link DeclaredRefusal refusals} that it declares.
- *   <li>Each guard of an edited action has a spec mutant. {@link RequiredMutants} can extend this to all actions.
+ *   <li>Each guard of an edited action has a spec mutant. The manifest can extend this to all actions.
  *   <li>After an edit, a trace kills each implementation mutant that lacks a guard. This also applies to unedited
  *       actions, because an edit can change the only trace that killed a mutant.
- *   <li>Each property of the modules that {@link RequiredMutants} lists has a spec mutant that violates it.
+ *   <li>Each property of the modules that the manifest lists has a spec mutant that violates it.
  * </ol>
  */
 final class GuardEvidence {
@@ -65,16 +65,15 @@ final class GuardEvidence {
   }
 
   /** Applies the second and the fourth rule, which need only the manifest. */
-  void requireMutants() throws IOException {
+  void requireMutants() {
     JobFindings found = jobs.findings();
-    RequiredMutants required = RequiredMutants.in(options.specDir());
-    guardsWithoutMutant(required).forEach(guard -> problems.add(missingSpecMutant(guard, found)));
-    requireMutantsOfProperties(required);
+    guardsWithoutMutant().forEach(guard -> problems.add(missingSpecMutant(guard, found)));
+    requireMutantsOfProperties();
   }
 
-  private List<String> guardsWithoutMutant(RequiredMutants required) {
+  private List<String> guardsWithoutMutant() {
     return advice.unmatched().apply(scope.whole()).stream().filter(this::isInScope)
-        .filter(guard -> required.ofGuards() || isOfEditedAction(guard)).toList();
+        .filter(guard -> scope.whole().guardsNeedMutants() || isOfEditedAction(guard)).toList();
   }
 
   /** Applies the first and the third rule. */
@@ -82,7 +81,7 @@ final class GuardEvidence {
     JobFindings found = jobs.findings();
     requireRefusals(found);
     if (plan.edits().exist() || found.witnesses().stream().anyMatch(JobFindings.Witness::hasNewTrace)) {
-      List<String> withoutMutant = guardsWithoutMutant(RequiredMutants.in(options.specDir()));
+      List<String> withoutMutant = guardsWithoutMutant();
       try {
         for (String system : witnessedSystems()) {
           requireKillingTraces(system, withoutMutant, found);
@@ -97,11 +96,11 @@ final class GuardEvidence {
     return plan.edits().changes().stream().anyMatch(change -> guard.startsWith(change.name() + "."));
   }
 
-  private void requireMutantsOfProperties(RequiredMutants required) {
+  private void requireMutantsOfProperties() {
     List<String> systems = plan.fullyCheckedSystems();
     List<Manifest.Model> models =
         scope.whole().models().stream().filter(model -> systems.contains(model.system())).toList();
-    for (String property : required.propertiesWithoutMutant(models, scope.whole().mutants(), options.specDir())) {
+    for (String property : RequiredMutants.propertiesWithoutMutant(scope.whole(), models, options.specDir())) {
       problems.add(Kind.WEAK_SPEC.of("", "no spec mutant violates the property " + property
           + "\nAdd a mutant that violates it to \"mutants\" in " + Manifest.FILE + ":\n{\"name\": \"ACTION.GUARD\", "
           + "\"drops\": \"FORMULA\", \"module\": ..., \"cfg\": ..., \"violates\": \"PROPERTY\"}"));
@@ -113,54 +112,50 @@ final class GuardEvidence {
    * may be outdated, so it only selects the witnesses that TLC follows again.
    */
   void requireRefusalsAfterEdit() throws IOException {
-    Map<String, List<DeclaredRefusal>> declared = DeclaredRefusal.byWitness(options.specDir());
     Witnesses tlc = new Witnesses(options.specDir(), options.files().workDir().resolve("witnesses"));
     for (Manifest.Witness witness : scope.whole().witnesses()) {
-      List<DeclaredRefusal> refusals = declared.getOrDefault(witness.name(), List.of());
-      if (!refusals.isEmpty() && plan.edits().mayAffect(witness.module())) {
+      if (!witness.refuses().isEmpty() && plan.edits().mayAffect(witness.module())) {
         List<Problem> missing = options.files().witnesses().read(witness)
-            .filter(committed -> !shows(witness, refusals, committed))
+            .filter(committed -> !shows(witness, committed))
             .flatMap(committed -> tlc.along(witness, committed).trace())
-            .map(current -> missingRefusals(witness, refusals, current)).orElse(List.of());
+            .map(current -> missingRefusals(witness, current)).orElse(List.of());
         missing.forEach(problem -> reported.add(problem.subject()));
         problems.add(missing);
       }
     }
   }
 
-  private boolean shows(Manifest.Witness witness, List<DeclaredRefusal> refusals, Trace committed) {
+  private boolean shows(Manifest.Witness witness, Trace committed) {
     try {
-      return missingRefusals(witness, refusals, committed).isEmpty();
+      return missingRefusals(witness, committed).isEmpty();
     } catch (RuntimeException e) {
       return false; // The trace has outdated variables or values, on which an evaluation can fail in any way.
     }
   }
 
   private void requireRefusals(JobFindings found) throws IOException {
-    Map<String, List<DeclaredRefusal>> declared = DeclaredRefusal.byWitness(options.specDir());
     for (Manifest.Witness witness : scope.selected().witnesses()) {
       Optional<Path> trace = replays.currentTrace(witness, found.witnesses());
-      if (declared.containsKey(witness.name()) && trace.isPresent() && !reported.contains(witness.name())) {
-        problems.add(missingRefusals(witness, declared.get(witness.name()), trace.get()));
+      if (!witness.refuses().isEmpty() && trace.isPresent() && !reported.contains(witness.name())) {
+        problems.add(missingRefusals(witness, trace.get()));
       }
     }
   }
 
-  private List<Problem> missingRefusals(Manifest.Witness witness, List<DeclaredRefusal> refusals, Path file)
-      throws IOException {
-    String key = new CacheKeys(options.specDir()).of(witness, refusals.toString(), file);
+  private List<Problem> missingRefusals(Manifest.Witness witness, Path file) throws IOException {
+    String key = new CacheKeys(options.specDir()).of(witness, "refusals", file);
     if (plan.cache().find(key, Shown.class).isPresent()) {
       return List.of();
     }
-    List<Problem> missing = missingRefusals(witness, refusals, ItfReader.readAll(file));
+    List<Problem> missing = missingRefusals(witness, ItfReader.readAll(file));
     if (missing.isEmpty()) {
       plan.cache().put(key, new Shown(witness.name()));
     }
     return missing;
   }
 
-  private List<Problem> missingRefusals(Manifest.Witness witness, List<DeclaredRefusal> refusals, Trace trace) {
-    return Tlc.evaluate(witness.runIn(options.specDir()), spec -> refusals.stream()
+  private List<Problem> missingRefusals(Manifest.Witness witness, Trace trace) {
+    return Tlc.evaluate(witness.runIn(options.specDir()), spec -> DeclaredRefusal.of(witness).stream()
         .flatMap(refusal -> refusal.whyNotShown(spec, witness, trace).stream().map(why -> Kind.WEAK_SPEC.of(
             witness.name(), "witness " + witness.name() + " (" + witness.module() + ".tla) does not test the guard "
                 + refusal.guard() + ": " + why

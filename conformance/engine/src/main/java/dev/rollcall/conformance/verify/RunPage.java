@@ -85,7 +85,7 @@ public final class RunPage {
   /** Creates an HTML report for traces of a single model, without a manifest. The report shows all variables. */
   public RunPage(TlcRun model) {
     this.specDir = model.specDir();
-    this.manifest = new Manifest(List.of(), List.of(), List.of(), List.of(), List.of());
+    this.manifest = Manifest.EMPTY;
     this.own = Optional.of(model);
     List<Path> modules = ModuleFiles.of(specDir, model.rootModule());
     // Warn about a file that contains no module. The page only quotes the files, so TLC may never report it.

@@ -16,13 +16,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EvidenceListTest {
   @TempDir
   private Path spec;
+  private Manifest manifest = Manifest.EMPTY;
 
   private Path file() {
     return spec.resolve(EvidenceList.FILE);
   }
 
   private void assertIsDamagedIn(int line) {
-    assertThatThrownBy(() -> EvidenceList.read(spec)).hasMessageContainingAll("line " + line, "restore it");
+    assertThatThrownBy(() -> EvidenceList.read(manifest, spec)).hasMessageContainingAll("line " + line, "restore it");
   }
 
   @ParameterizedTest
@@ -30,20 +31,20 @@ class EvidenceListTest {
       "Checked in January:\nmodel Till"})
   void a_file_of_the_project_is_not_the_list(String notes) throws IOException {
     Files.writeString(file(), notes);
-    assertThat(EvidenceList.existsIn(spec)).isFalse();
-    assertThat(EvidenceList.read(spec)).isEmpty();
+    assertThat(EvidenceList.existsIn(manifest, spec)).isFalse();
+    assertThat(EvidenceList.read(manifest, spec)).isEmpty();
   }
 
   @Test
   void a_directory_of_that_name_is_not_the_list() throws IOException {
     Files.createDirectory(file());
-    assertThat(EvidenceList.read(spec)).isEmpty();
+    assertThat(EvidenceList.read(manifest, spec)).isEmpty();
   }
 
   @Test
   void an_empty_file_opts_in() throws IOException {
     Files.writeString(file(), "\n");
-    assertThat(EvidenceList.existsIn(spec)).isTrue();
+    assertThat(EvidenceList.existsIn(manifest, spec)).isTrue();
   }
 
   @Test
@@ -62,6 +63,7 @@ class EvidenceListTest {
   @Test
   void any_text_is_a_damaged_list_if_the_manifest_asks_for_intact_files() throws IOException {
     Files.writeString(spec.resolve(Manifest.FILE), "{\"filesMustBeIntact\": true}");
+    manifest = Manifest.readIgnoringUnlisted(spec);
     Files.writeString(file(), "TLC found no violation.");
     assertIsDamagedIn(1);
   }

@@ -204,13 +204,13 @@ class ManifestTest {
   @Test
   void recording_the_results_of_a_model_rewrites_only_its_manifest_entry_and_wraps_long_lines() throws IOException {
     String before = Files.readString(door.file("models.json"));
-    Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
+    Pins.write(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
     String after = Files.readString(door.file("models.json"));
     assertThat(after.substring(after.indexOf("  ],"))).isEqualTo(before.substring(before.indexOf("  ],")));
     assertThat(after.substring(0, after.indexOf("  ],")).lines()).hasSizeGreaterThan(4)
         .allMatch(line -> line.length() <= 120);
     assertThat(door.small().digestOf(door.directory())).isPresent();
-    Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
+    Pins.write(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
     assertThat(door.file("models.json")).hasContent(after);
     assertThat(door.file(Pins.FILE)).doesNotExist();
   }
@@ -221,7 +221,7 @@ class ManifestTest {
     door.replacing("models.json", "\"mutants\": true, \"about\": \"2 clients\"",
         "\"mutants\": true, \"about\": \"so: \\\"2\\\",\"");
     Manifest.Model model = door.small();
-    Manifest.pin(door.directory(), ModelCheck.run(door.directory(), model, shown -> {}));
+    Pins.write(door.directory(), ModelCheck.run(door.directory(), model, shown -> {}));
     assertThat(door.small().about()).isEqualTo("so: \"2\",").isEqualTo(model.about());
   }
 }

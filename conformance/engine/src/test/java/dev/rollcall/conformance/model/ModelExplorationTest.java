@@ -55,7 +55,7 @@ class ModelExplorationTest {
 
   private ModelExploration explore(ExplorableSystem.Factory factory, Set<Check> checks) throws IOException {
     DoorSpec door = DoorSpec.in(temp);
-    Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
+    Pins.write(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
     return ModelExploration.run(door.directory(), door.small(),
         KnownSpec.pinned(door.directory(), door.small(), factory), 1, factory,
         ExploreOptions.ALL.withChecks(checks), List.of(), shown -> {});

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,8 @@ class WitnessesTest {
   }
 
   private Witnesses.Result find(String name, Manifest.Kind kind, int depth) {
-    Manifest.Witness witness = new Manifest.Witness(name, "door", "Door", "Small.cfg", kind, depth, "A story.");
+    Manifest.Witness witness =
+        new Manifest.Witness(name, "door", "Door", "Small.cfg", kind, depth, "A story.", Map.of());
     return new Witnesses(door.directory(), temp.resolve("work")).find(witness);
   }
 

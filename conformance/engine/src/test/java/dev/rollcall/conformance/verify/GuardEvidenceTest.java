@@ -132,11 +132,11 @@ class GuardEvidenceTest extends DoorVerification {
   @Test
   void a_mutant_does_not_count_for_a_property_of_the_same_name_in_another_module() throws IOException {
     door.with("Gate.tla", Files.readString(door.file("Door.tla")).replace("MODULE Door", "MODULE Gate"))
-        .replacing("models.json", "\"Acquire.free\", \"module\": \"Door\"", "\"Acquire.free\", \"module\": \"Gate\"");
+        .replacing("models.json", "\"Acquire.free\", \"module\": \"Door\"", "\"Acquire.free\", \"module\": \"Gate\"")
+        .replacing("models.json", "\"models\": [", "\"propertiesNeedMutants\": [\"Door\"], \"models\": [");
     Manifest manifest = door.manifest();
 
-    assertThat(new RequiredMutants(false, List.of("Door"))
-        .propertiesWithoutMutant(manifest.models(), manifest.mutants(), door.directory()))
+    assertThat(RequiredMutants.propertiesWithoutMutant(manifest, manifest.models(), door.directory()))
         .containsExactly("MutualExclusion (Door.tla)", "UsesNeverFall (Door.tla)");
   }
 

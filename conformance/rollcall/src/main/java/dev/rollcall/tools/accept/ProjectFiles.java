@@ -58,10 +58,10 @@ public final class ProjectFiles {
    * @throws BadManifestException if one is missing
    */
   public void requireAll(Manifest manifest, boolean withTraces) throws IOException {
-    if (!RequiredFiles.applyTo(specDir)) {
+    if (!manifest.filesMustBeIntact()) {
       return;
     }
-    Set<EvidenceList.Item> accepted = EvidenceList.read(specDir);
+    Set<EvidenceList.Item> accepted = EvidenceList.read(manifest, specDir);
     Predicate<Manifest.Configured> isAccepted = entry -> accepted.contains(EvidenceList.Item.of(entry));
     List<Path> files = new ArrayList<>();
     manifest.models().stream().filter(isAccepted).map(model -> DefaultConfigurations.file(specDir, model)).distinct()

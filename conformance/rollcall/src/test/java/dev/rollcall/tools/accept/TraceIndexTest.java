@@ -32,7 +32,7 @@ class TraceIndexTest {
     Trace trace = committed.read(first).orElseThrow();
     WitnessFiles files = new WitnessFiles(directory);
     files.write(new Manifest.Witness(first.name(), first.system(), first.module(), first.cfg(), first.kind(),
-        first.depth(), "One | two\nlines."), trace);
+        first.depth(), "One | two\nlines.", first.refuses()), trace);
 
     assertThat(TraceIndex.of(manifest, files)).containsOnlyOnce("## ").endsWith("""
         ## membership

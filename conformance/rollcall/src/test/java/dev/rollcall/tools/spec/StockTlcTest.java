@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
-import dev.rollcall.conformance.model.RequiredMutants;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.tools.accept.DefaultConfigurations;
 import java.io.IOException;
@@ -73,9 +72,10 @@ class StockTlcTest {
   }
 
   @Test
-  void a_verification_requires_mutants_of_guards_and_properties() throws IOException {
-    assertThat(RequiredMutants.in(SPEC)).isEqualTo(
-        new RequiredMutants(true, List.of("MembershipProperties", "ActorProperties", "Locks", "WaitQueue")));
+  void a_verification_requires_mutants_of_guards_and_properties() {
+    assertThat(manifest.guardsNeedMutants()).isTrue();
+    assertThat(manifest.propertiesNeedMutants())
+        .containsExactly("MembershipProperties", "ActorProperties", "Locks", "WaitQueue");
   }
 
   @Test

@@ -110,7 +110,7 @@ public final class CacheKeys {
 
   /** Returns whether {@code --accept} writes a file. Such a file is part of no key, because no result depends on it. */
   private boolean isRecorded(String name) {
-    return name.equals(EvidenceList.FILE) ? EvidenceList.existsIn(specDir)
+    return name.equals(EvidenceList.FILE) ? EvidenceList.isRecognizedIn(specDir)
         : Set.of(Pins.FILE, Claims.FILE, Definitions.FILE).contains(name);
   }
 

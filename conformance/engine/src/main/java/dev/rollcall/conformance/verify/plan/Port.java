@@ -145,7 +145,7 @@ public final class Port implements ExplorableSystem.Factory {
           () -> witnesses.add(witness));
     }
     return new Scope(scope.names(), scope.whole(),
-        new Manifest(models, applicable(all.walks()), witnesses, List.of(), List.of(), all.theoremsNeedEvidence()));
+        all.withEntries(models, applicable(all.walks()), witnesses, List.of(), List.of()));
   }
 
   /** Returns why the contract exempts this port from a trace of the entry; empty if the port must follow it. */

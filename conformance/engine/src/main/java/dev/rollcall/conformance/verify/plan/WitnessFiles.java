@@ -93,7 +93,7 @@ public final class WitnessFiles {
 
   /** Returns the strays whose witnesses were accepted, and have since been dropped from the manifest. */
   public List<Path> ofDropped(Manifest manifest, Path specDir) throws IOException {
-    List<Path> accepted = EvidenceList.read(specDir).stream().filter(EvidenceList.Item::isWitness)
+    List<Path> accepted = EvidenceList.read(manifest, specDir).stream().filter(EvidenceList.Item::isWitness)
         .map(witness -> file(witness.name())).toList();
     return strays(manifest.witnesses()).stream().filter(accepted::contains).toList();
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WitnessFilesTest {
   private static final Manifest.Witness WITNESS =
-      new Manifest.Witness("Happens", "s", "M", "M.cfg", Manifest.Kind.state, 1, "It happens.");
+      new Manifest.Witness("Happens", "s", "M", "M.cfg", Manifest.Kind.state, 1, "It happens.", Map.of());
   private static final Trace TRACE = new Trace(TraceHeader.of("M", "Happens", "TLC", List.of("x")),
       List.of(new TraceState(0, TraceState.INIT, Map.of(), Map.of("x", Value.of(1)))));
 
@@ -82,7 +82,7 @@ class WitnessFilesTest {
   @Test
   void a_changed_description_makes_a_witness_file_outdated() throws Exception {
     Manifest.Witness retold =
-        new Manifest.Witness("Happens", "s", "M", "M.cfg", Manifest.Kind.state, 1, "Once upon a time.");
+        new Manifest.Witness("Happens", "s", "M", "M.cfg", Manifest.Kind.state, 1, "Once upon a time.", Map.of());
     files().write(retold, TRACE);
     assertThat(files().difference(found(TRACE), "rollcall export --witnesses")).isPresent();
   }
