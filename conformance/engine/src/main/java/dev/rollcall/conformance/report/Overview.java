@@ -61,7 +61,7 @@ final class Overview {
   }
 
   private void replays(String name, List<Verdict.SuiteRow> rows) {
-    long samples = rows.stream().filter(CoveringNote::isSample).count();
+    long samples = rows.stream().filter(Verdict.SuiteRow::sampled).count();
     row(name,
         ifAny(rows.size(), count(sum(rows, Verdict.SuiteRow::traces), "replay") + " with "
             + count(sum(rows, Verdict.SuiteRow::steps), "step") + " on the implementation"),

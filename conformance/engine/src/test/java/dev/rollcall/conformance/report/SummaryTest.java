@@ -41,6 +41,15 @@ class SummaryTest {
         + "production is a step of the spec. The proofs did not run: no Z3.\n");
   }
 
+  @Test
+  void the_brief_summary_counts_the_sampled_suites() {
+    List<Verdict.SuiteRow> suites = List.of(new Verdict.SuiteRow("covering Large", true, 50, 90, 0, 1, "", true, ""),
+        new Verdict.SuiteRow("covering Small", true, 5, 9, 0, 1, "", false, ""));
+    Verdict verdict = new Verdict(true, "quick", 1, List.of(), List.of(), List.of(), List.of(), List.of(), suites,
+        List.of(), Map.of(), Map.of(), Map.of(), List.of(), List.of(), List.of(), false, List.of(), 2);
+    assertThat(brief(verdict)).contains("55 replays", "1 suite sampled");
+  }
+
   private static String brief(Verdict verdict) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new Summary(verdict, new PrintStream(bytes, true, StandardCharsets.UTF_8)).printBrief(List.of("Safe", "Absent"));

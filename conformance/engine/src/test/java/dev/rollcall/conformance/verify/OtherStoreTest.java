@@ -96,6 +96,7 @@ class OtherStoreTest extends DoorVerification {
     assertThat(covering.name()).isEqualTo("Elsewhere covering Small");
     assertThat(covering.steps()).isGreaterThanOrEqualTo(24);
     assertThat(covering.note()).startsWith("every transition of the model");
+    assertThat(covering.sampled()).isFalse();
   }
 
   @Test

@@ -41,6 +41,21 @@ public final class SuiteReplayer {
   private final List<String> reused = new ArrayList<>();
   private boolean hasDiverged;
 
+  /** What the verdict says about a suite, apart from its results; see {@link Verdict.SuiteRow}. */
+  public record Suite(String name, String note, boolean sampled) {
+    public static Suite named(String name) {
+      return new Suite(name, "", false);
+    }
+
+    /** @param all the number of traces that cover every transition of the model */
+    public static Suite covering(String name, int replayed, int all) {
+      boolean sampled = replayed < all;
+      String extent = sampled ? String.format(Locale.ROOT, "a sample of %,d traces with every action and refusal", all)
+          : "every transition of the model";
+      return new Suite(name, extent + "; refusals are checked once per state, to save round trips", sampled);
+    }
+  }
+
   /** The cached counts of a suite that has passed. */
   record Passed(long traces, long steps, long millis, Map<String, Long> performed,
       Map<String, ? extends Map<String, Long>> refused) {
@@ -84,14 +99,14 @@ public final class SuiteReplayer {
   }
 
   /** Replays one suite and describes its divergence, if any. Only the first failing suite gets a full report. */
-  public List<String> replay(String name, String note, List<TraceSource> traces, Progress progress)
+  public List<String> replay(String name, List<TraceSource> traces, Progress progress)
       throws IOException, InterruptedException {
-    return run(name, note, traces, progress).stream().map(Problem::text).toList();
+    return run(Suite.named(name), traces, progress).stream().map(Problem::text).toList();
   }
 
-  public List<Problem> run(String name, String note, List<TraceSource> traces, Progress progress)
+  public List<Problem> run(Suite suite, List<TraceSource> traces, Progress progress)
       throws IOException, InterruptedException {
-    return finish(name, note, replayAll(name, traces, progress), progress);
+    return finish(suite, replayAll(suite.name(), traces, progress), progress);
   }
 
   /**
@@ -99,18 +114,18 @@ public final class SuiteReplayer {
    *
    * @param key hashes the traces, the code and the store
    */
-  public List<Problem> runOrReuse(String name, String note, List<TraceSource> traces, Progress progress,
+  public List<Problem> runOrReuse(Suite suite, List<TraceSource> traces, Progress progress,
       ResultCache cache, String key) throws IOException, InterruptedException {
     Optional<Passed> cached = cache.find(key, Passed.class);
     if (cached.isPresent()) {
-      reused.add(name);
-      return finish(name, note, cached.get().summary(), progress);
+      reused.add(suite.name());
+      return finish(suite, cached.get().summary(), progress);
     }
-    ReplaySuite.Summary summary = replayAll(name, traces, progress);
+    ReplaySuite.Summary summary = replayAll(suite.name(), traces, progress);
     if (summary.passed()) {
       cache.put(key, Passed.of(summary));
     }
-    return finish(name, note, summary, progress);
+    return finish(suite, summary, progress);
   }
 
   private ReplaySuite.Summary replayAll(String name, List<TraceSource> traces, Progress progress)
@@ -121,19 +136,20 @@ public final class SuiteReplayer {
         String.format(Locale.ROOT, "%,d of %s, %s", done, count(traces.size(), "trace"), count(steps, "step"))));
   }
 
-  private List<Problem> finish(String name, String note, ReplaySuite.Summary summary, Progress progress)
+  private List<Problem> finish(Suite suite, ReplaySuite.Summary summary, Progress progress)
       throws IOException {
+    String name = suite.name();
     progress.done(name);
-    add(name, note, summary);
+    add(suite, summary);
     return summary.passed() ? List.of()
         : List.of(Problem.Kind.DIVERGED.of(name, described(name, summary)).withTrace(prefix(name)));
   }
 
   /** Adds the counts and the report row of a suite that has already been replayed. */
-  public void add(String name, String note, ReplaySuite.Summary summary) {
+  public void add(Suite suite, ReplaySuite.Summary summary) {
     coverage.add(summary.coverage());
-    rows.add(new Verdict.SuiteRow(name, summary.passed(), summary.traces(), summary.steps(),
-        summary.refusals(), summary.elapsed().toMillis() / 1e3, note, requestedStore));
+    rows.add(new Verdict.SuiteRow(suite.name(), summary.passed(), summary.traces(), summary.steps(),
+        summary.refusals(), summary.elapsed().toMillis() / 1e3, suite.note(), suite.sampled(), requestedStore));
   }
 
   private String described(String suite, ReplaySuite.Summary summary) throws IOException {
