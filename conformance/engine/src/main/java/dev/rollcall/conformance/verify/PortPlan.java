@@ -56,11 +56,6 @@ final class PortPlan extends Plan {
   }
 
   @Override
-  boolean reportsStoreFailures() {
-    return false;
-  }
-
-  @Override
   List<SimulationStage> simulationsAmong(List<SimulationStage> available) {
     return List.of();
   }

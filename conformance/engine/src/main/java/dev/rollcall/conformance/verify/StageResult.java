@@ -7,6 +7,7 @@ import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.jobs.JobFindings;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -58,12 +59,13 @@ public record StageResult(String stage, String evidence, Set<String> properties)
         + count(sum(suites, Verdict.SuiteRow::traces), "JSON trace"), Set.copyOf(model.properties()));
   }
 
-  static StageResult ofStoreFailures(JobFindings found) {
+  /** Returns empty if the run has injected no store failure. */
+  static Optional<StageResult> ofStoreFailures(JobFindings found) {
     long run = sum(found.explorations(), each -> each.row().unknown() + each.row().torn());
     long covered = sum(found.explorations(), each -> each.row().covered());
     String evidence = "the implementation handled " + count(run, "injected failure")
         + (covered > run ? ", which cover " + count(covered, "failure") : "");
-    return new StageResult("store failures", evidence, Set.of());
+    return covered == 0 ? Optional.empty() : Optional.of(new StageResult("store failures", evidence, Set.of()));
   }
 
   private static <T> Set<String> names(List<T> rows, Function<T, Collection<String>> names) {

@@ -64,12 +64,12 @@ class StageResultTest {
 
   @Test
   @Tag("slow")
-  void a_model_with_only_mutants_reports_that_no_failure_was_injected() throws IOException, InterruptedException {
+  void a_run_that_injects_no_store_failure_does_not_report_that_stage() throws IOException, InterruptedException {
     door.replacing("models.json", "\"faults\": true", "\"faults\": false")
         .replacing("models.json", "\"covering\": true", "\"covering\": false");
 
-    assertThat(passed(Door.Flaw.NO_FREE)).filteredOn(passed -> passed.stage().equals("store failures"))
-        .extracting(StageResult::evidence).containsExactly("the implementation handled 0 injected failures");
+    assertThat(passed(Door.Flaw.NO_FREE)).extracting(StageResult::stage)
+        .containsExactly("model check", "conformance", "witnesses and mutants");
   }
 
   @Test
