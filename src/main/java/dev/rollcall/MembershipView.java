@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
@@ -96,19 +95,5 @@ public record MembershipView(long number, SortedSet<NodeId> members) {
       incarnations.put(change.node(), change.kind() == MembershipChange.Kind.JOINED ? change.incarnation() : 0);
     }
     return changes.isEmpty() ? this : new MembershipView(last, NodeSet.of(members).with(incarnations));
-  }
-
-  /** Returns the next view, with this node added. */
-  public MembershipView with(NodeId node) {
-    SortedSet<NodeId> next = new TreeSet<>(members);
-    next.add(node);
-    return new MembershipView(number + 1, next);
-  }
-
-  /** Returns the next view, with this node removed. */
-  public MembershipView without(NodeId node) {
-    SortedSet<NodeId> next = new TreeSet<>(members);
-    next.remove(node);
-    return new MembershipView(number + 1, next);
   }
 }

@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class MembershipViewTest {
@@ -17,7 +14,7 @@ class MembershipViewTest {
 
   @Test
   void views_with_the_same_number_and_members_are_equal() {
-    assertThat(new MembershipView(3, List.of(N2, N1, N2))).isEqualTo(MembershipView.NONE.with(N1).with(N2).with(N2));
+    assertThat(new MembershipView(3, List.of(N2, N1, N2))).isEqualTo(new MembershipView(3, List.of(N1, N2)));
   }
 
   @Test
@@ -35,7 +32,8 @@ class MembershipViewTest {
     MembershipView next = new MembershipView(5, List.of(N1, N2), node -> node.equals(N2) ? 6 : 5);
     assertThat(next.restartedSince(view)).containsExactly(N2);
     assertThat(next.restartedSince(next)).isEmpty();
-    assertThat(next.restartedSince(view.without(N2))).as("it does not know the processes").isEmpty();
+    assertThat(next.restartedSince(new MembershipView(4, List.of(N1, N2)))).as("it does not know the processes")
+        .isEmpty();
     assertThat(next.restartedSince(new MembershipView(4, List.of(N1), node -> 5))).as("n2 is new").isEmpty();
     assertThat(next).isEqualTo(new MembershipView(5, List.of(N1, N2)))
         .hasToString("MembershipView[number=5, members=[n1, n2]]");
@@ -48,25 +46,20 @@ class MembershipViewTest {
     assertThat(new MembershipView(0, List.of())).isEqualTo(MembershipView.NONE);
   }
 
-  @Property
-  void adding_or_removing_a_node_creates_a_newer_view_that_differs_only_in_that_node(
-      @ForAll Set<@IntRange(max = 9) Integer> before, @ForAll @IntRange(max = 9) int changed) {
-    MembershipView view = new MembershipView(7, before.stream().map(MembershipViewTest::node).toList());
-    NodeId node = node(changed);
-    MembershipView with = view.with(node);
-    MembershipView without = view.without(node);
-
-    assertThat(with.isNewerThan(view)).isTrue();
-    assertThat(view.isNewerThan(with)).isFalse();
-    assertThat(with.number()).isEqualTo(8).isEqualTo(without.number());
-    assertThat(with.contains(node)).isTrue();
-    assertThat(without.contains(node)).isFalse();
-    assertThat(with.without(node).members()).isEqualTo(without.members());
-    assertThat(with.size() - without.size()).isEqualTo(1);
-    assertThat(with.members()).containsAll(view.members());
+  @Test
+  void a_view_is_newer_than_those_with_a_lower_number() {
+    MembershipView view = new MembershipView(7, List.of(N1, N2));
+    MembershipView next = new MembershipView(8, List.of(N1));
+    assertThat(next.isNewerThan(view)).isTrue();
+    assertThat(view.isNewerThan(next)).isFalse();
+    assertThat(view.isNewerThan(view)).isFalse();
   }
 
-  private static NodeId node(int number) {
-    return NodeId.of("n" + number);
+  @Test
+  void a_view_contains_only_its_members() {
+    MembershipView view = new MembershipView(8, List.of(N1));
+    assertThat(view.contains(N1)).isTrue();
+    assertThat(view.contains(N2)).isFalse();
+    assertThat(view.size()).isOne();
   }
 }

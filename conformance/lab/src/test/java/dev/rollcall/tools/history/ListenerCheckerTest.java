@@ -38,6 +38,7 @@ class ListenerCheckerTest extends HistoryFixture {
   private static final MembershipView ALONE = MembershipView.NONE.after(List.of(OWN_JOIN));
   private static final MembershipView BOTH = ALONE.after(List.of(OTHER_JOIN));
   private static final MembershipView LAST = BOTH.after(List.of(OWN_LEAVE));
+  private static final MembershipView WITH_STRANGER = new MembershipView(2, List.of(N1.node(), NodeId.of("n3")));
   private static final PrimaryInfo FIRST = new PrimaryInfo(N1.node(), 1, 1, Instant.EPOCH);
   private static final PrimaryInfo SECOND = new PrimaryInfo(N2.node(), 2, 2, Instant.EPOCH);
   private static final Notification NEXT_VIEW = new ViewChanged(ALONE, BOTH, false);
@@ -73,7 +74,7 @@ class ListenerCheckerTest extends HistoryFixture {
         forged(CHANGES_ARE_DELIVERED_ONCE, new ViewChanged(ALONE, LAST, true)),
         forged(CHANGES_ARE_DELIVERED_ONCE, LEFT, new ViewChanged(MembershipView.NONE, ALONE, false)),
         forged(CHANGES_ARE_DELIVERED_ONCE, FAILED, FAILED),
-        forged(CHANGE_MATCHES_THE_STORE, new ViewChanged(ALONE, ALONE.with(NodeId.of("n3")), false)),
+        forged(CHANGE_MATCHES_THE_STORE, new ViewChanged(ALONE, WITH_STRANGER, false)),
         forged(CHANGE_MATCHES_THE_STORE, NEXT_VIEW,
             new Changed(new MembershipChange(2, N2.node(), Kind.JOINED, 9), BOTH)),
         forged(SUSPICION_IS_REPORTED, new Notification.Suspected(N1.node())),
@@ -98,7 +99,7 @@ class ListenerCheckerTest extends HistoryFixture {
   }
 
   static Stream<List<Notification>> eventsThatNeedTheStore() {
-    return Stream.of(List.of(new ViewChanged(ALONE, ALONE.with(NodeId.of("n3")), false)),
+    return Stream.of(List.of(new ViewChanged(ALONE, WITH_STRANGER, false)),
         List.of(NEXT_VIEW, new Changed(new MembershipChange(2, N2.node(), Kind.JOINED, 9), BOTH)),
         List.of(FAILED, FAILED));
   }
