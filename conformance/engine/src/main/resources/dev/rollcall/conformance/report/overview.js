@@ -2,14 +2,14 @@
 
 /** Returns the names of the proved properties. A failed proof has none, as its invariants depend on each other. */
 const provedBy = proof => proof.passed ? proof.properties.filter(p => p.status === "proved").map(p => p.name) : [];
-const provedProperties = () => new Set((verdict.proofs ?? []).flatMap(provedBy));
+const provedProperties = () => new Set(verdict.proofs.flatMap(provedBy));
 
 const violated = data.violated ?? [];
 
 /** Collects the run's proofs, models and mutants for one property. */
 function evidenceOf(name) {
   const models = verdict.models.filter(model => model.properties.includes(name));
-  const proofs = (verdict.proofs ?? []).filter(proof => proof.properties.some(property => property.name === name));
+  const proofs = verdict.proofs.filter(proof => proof.properties.some(property => property.name === name));
   const checked = models.filter(model => model.explored);
   return {
     models, proofs, checked,
@@ -26,13 +26,13 @@ function evidenceOf(name) {
 }
 
 function commit() {
-  const {commit: hash, dirty} = verdict.checkout ?? {};
+  const {commit: hash, dirty} = verdict.checkout;
   return hash ? element("span", {id: "commit"}, "Commit ", element("code", {title: hash}, hash.slice(0, 10)),
     dirty ? element("strong", {}, " with uncommitted changes") : "") : element("span", {id: "commit"}, "Commit unknown");
 }
 
 function conclusion() {
-  if (!verdict.verified && verdict.answer?.text) {
+  if (!verdict.verified && verdict.answer.text) {
     return `${verdict.answer.text.split(/[:.]/)[0]}.`;
   } else if (!verdict.verified) {
     return `The run found ${counted(verdict.problems.length, "problem")}.`
@@ -52,7 +52,7 @@ function header() {
     return element("header", {}, element("h1", {}, heading), text ? element("pre", {}, text) : "");
   }
   const result = verdict.verified ? "Verified" : "Not verified";
-  const {names = [], leftOut = [], port = ""} = verdict.scope ?? {};
+  const {names, leftOut, port} = verdict.scope;
   const only = [port && "a port", names.length && `only ${names.join(", ")}`].filter(Boolean).join(", ");
   document.title = `${result} (${verdict.set}${only && `, ${only}`})`;
   const ended = new Date(data.ended).toLocaleString("en-GB", {dateStyle: "medium", timeStyle: "short"});
@@ -62,7 +62,7 @@ function header() {
     violated.length ? violation() : [element("p", {}, conclusion()), ...verdict.verified ? [] : undecided()],
     leftOut.length ? element("p", {}, `Left out: ${leftOut.join(", ")}.`) : "",
     element("p", {class: "facts quiet"}, commit(), [`${verdict.set} model set`, `seed ${verdict.seed}`,
-      `${verdict.seconds.toFixed(1)} s` + (verdict.kept?.length ? ` with ${counted(verdict.kept.length, "cached result")}` : "")]
+      `${verdict.seconds.toFixed(1)} s` + (verdict.kept.length ? ` with ${counted(verdict.kept.length, "cached result")}` : "")]
       .map(fact => element("span", {}, fact)), element("time", {datetime: data.ended}, ended)),
     notRunLine());
 }
@@ -91,12 +91,12 @@ function violation() {
     text ? element("p", {}, text) : "",
     formula ? element("figure", {}, definition(formula, []), element("figcaption", {class: "quiet"}, `${formula.module}.tla`)) : "",
     others.length ? element("p", {}, `Also violated: ${others.join(", ")}.`) : "",
-    verdict.answer?.kind === "inconsistent" ? element("p", {}, conclusion()) : ""];
+    verdict.answer.kind === "inconsistent" ? element("p", {}, conclusion()) : ""];
 }
 
 /** Names the properties whose proof failed, and the guarantees that the run has left open. */
 function undecided() {
-  const open = new Set((verdict.proofs ?? []).flatMap(proof => proof.properties).filter(p => p.status === "open").map(p => p.name));
+  const open = new Set(verdict.proofs.flatMap(proof => proof.properties).filter(p => p.status === "open").map(p => p.name));
   const rest = (data.guarantees ?? []).map(each => each.property).filter(name => holds(evidenceOf(name)) === undefined);
   return [
     open.size ? element("p", {}, mark(false), " Not proved: ", element("strong", {}, [...open].join(", "))) : "",
@@ -122,7 +122,7 @@ function guarantee({property, statement}, found) {
 }
 
 function guarantees() {
-  const ofCode = verdict.scope?.port ? "Holds in the port" : "Asserted on the implementation";
+  const ofCode = verdict.scope.port ? "Holds in the port" : "Asserted on the implementation";
   const columns = ["Guarantee", "Proved (Z3)", "Model-checked (TLC)", ofCode, "Mutants killed"];
   const rows = (data.guarantees ?? []).map(each => [each, evidenceOf(each.property)])
     .filter(([, found]) => found.models.length || found.proofs.length || holds(found) === false);
