@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,10 +26,8 @@ class SimulationMutantsTest {
       "MarkNodeFailed.votes, VotesFailNodes", "NodeRecover.failed, FailedMeansLeaseOver",
       "ActivateActor.placed, RunsWherePlaced"})
   void removing_a_guard_violates_the_expected_property(String guard, String property) {
-    // Few schedules detect a missing quorum guard in MarkNodeFailed. With these fault rates, seed 22 detects it.
-    Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
-    rates.remove(ScheduledAction.SLOW_READ_VERSION);
-    ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), rates);
+    // Few schedules detect a missing quorum guard in MarkNodeFailed. That of seed 38 does.
+    ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.RATES);
     SimulationRuns runs = new SimulationRuns(MemberActions.mutants().get(guard), false);
     runs.run(Runtime.getRuntime().availableProcessors(), LongStream.rangeClosed(1, SEEDS)
         .mapToObj(generator::generate)
