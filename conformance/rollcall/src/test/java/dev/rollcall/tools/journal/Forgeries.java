@@ -211,6 +211,7 @@ public final class Forgeries {
     List<JournalEvent> forged = new ArrayList<>(journal);
     forged.subList(place, place + count).clear();
     forged.addAll(place, instead);
-    return new Forgery(what + " " + journal.get(Math.min(place, journal.size() - 1)).action(), place, forged);
+    JournalEvent subject = count == 0 ? instead.get(0) : journal.get(place);
+    return new Forgery(what + " " + subject.action(), place, forged);
   }
 }
