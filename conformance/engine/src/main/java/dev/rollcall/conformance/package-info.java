@@ -18,13 +18,13 @@
  *   <li>{@link dev.rollcall.conformance.model}: Manifest, ModelCheck.Result, ModelSet, Pin
  *   <li>{@link dev.rollcall.conformance.prove}: CrossCheck, Inference, Proof
  *   <li>{@link dev.rollcall.conformance.replay}: ActionCoverage, ActionInstance, Difference, DivergenceReport,
- *       PrefixShrinker.Failure, ReplayResult, Replayer, StepCheck.Mismatch, StepResult, SystemUnderTest,
- *       UnreplayableTraceException
+ *       PrefixShrinker.Failure, ReplayResult, Replayer, StepCheck.Mismatch, StepRequest, StepResult,
+ *       SystemUnderTest, UnreplayableTraceException
  *   <li>{@link dev.rollcall.conformance.tlc}: ActionLabel, CheckResult, ConfigFile, Evaluator.FalseConjunct,
  *       Expression.Place, Outcome, ProgressListener, RunStats, SpecInfo, StateHandle, TlcMessage, TlcRun, Transition,
  *       TransitionListener
- *   <li>{@link dev.rollcall.conformance.trace}: ItfLimits, ItfOptions, Trace, TraceHeader, TraceSource, TraceState,
- *       TraceStream, Value, VariableMap
+ *   <li>{@link dev.rollcall.conformance.trace}: ItfLimits, ItfOptions, Nondeterminism, Trace, TraceHeader,
+ *       TraceSource, TraceState, TraceStream, Value, VariableMap
  *   <li>{@link dev.rollcall.conformance.validate}: Rejection, TraceValidator, Validation
  * </ul>
  */
