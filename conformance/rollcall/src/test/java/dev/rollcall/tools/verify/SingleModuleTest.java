@@ -312,7 +312,7 @@ class SingleModuleTest {
     Path earlier = Files.writeString(write("earlier/Ring.tla", ""), RING.replace("x # 5", "\"é\" = \"ë\""),
         StandardCharsets.ISO_8859_1);
 
-    expect(run("diff", earlier), 2, "Ring.tla, line 10", "save it as UTF-8");
+    expect(run("diff", earlier), 2, "in the earlier version: Ring.tla, line 10", "save it as UTF-8");
   }
 
   @Test
