@@ -102,7 +102,7 @@ class HostsActorsTest {
   }
 
   @Test
-  void an_actor_moves_again_if_an_earlier_build_moved_it_to_an_ineligible_host() {
+  void an_actor_moves_again_if_it_was_moved_to_an_ineligible_host() {
     ClusterMember host = joined("host", builder -> builder.actorListener(new ActorListener() {}));
     ActorId actor = ACTORS.get(0);
     host.actors().activate(actor).join();

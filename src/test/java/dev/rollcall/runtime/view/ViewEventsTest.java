@@ -101,7 +101,7 @@ class ViewEventsTest {
   }
 
   @Test
-  void membership_changes_made_by_an_older_version_are_derived_by_comparing_views() {
+  void membership_changes_that_the_log_lacks_are_derived_by_comparing_views() {
     ManualMember.join(n1);
     n1.listener().clear();
     OtherNodes others = new OtherNodes(store, KEYS, 1);

@@ -152,7 +152,7 @@ class ClaimsTest {
   }
 
   @Test
-  void the_pins_of_an_earlier_release_stay_valid_and_list_every_change() throws IOException {
+  void claims_with_a_single_hash_stay_valid_and_list_every_change() throws IOException {
     Claims same = withTuples("<<used>>", "5");
     Claims.write(directory, Map.of("A", same));
     Path file = directory.resolve(Claims.FILE);

@@ -346,7 +346,7 @@ class ExportedTracesTest {
   }
 
   @Test
-  void a_trace_of_an_earlier_release_still_demands_its_result() throws Exception {
+  void a_trace_that_lists_no_other_results_demands_its_own() throws Exception {
     String json = """
         {"vars": ["x"], "states": [{"x": ""}, {"#meta": {"action": "Pick", "params": {}}, "x": "b"}]}""";
 
