@@ -28,7 +28,7 @@
  *       {@code StoreRefusedException}, {@code IOException}, {@code UnknownHostException}
  *   <dd>Do not retry until the cause in the message is gone.
  *   <dt>{@code IllegalArgumentException}, {@code NullPointerException}, {@code IndexOutOfBoundsException},
- *       {@code NoSuchElementException}, {@code ClassCastException}, {@code UnsupportedOperationException}
+ *       {@code NoSuchElementException}, {@code ClassCastException}
  *   <dd>Fix the program.
  *   <dt>{@code AssertionError}
  *   <dd>A wait or a check of the test kit has failed.
