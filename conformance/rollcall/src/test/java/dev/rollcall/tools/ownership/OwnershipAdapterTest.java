@@ -97,7 +97,7 @@ class OwnershipAdapterTest {
 
   @Test
   void the_ownership_adapter_names_the_failed_guard_when_it_refuses_a_step() throws IOException {
-    try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false)))) {
+    try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false), "HasFactory", Value.of(false)))) {
       assertThat(actor.perform("Campaign", Map.of())).isEqualTo(StepResult.refused("ELECTION"));
       assertThat(actor.perform("Arrive", Map.of())).isEqualTo(StepResult.refused("ACTIVE"));
     }
@@ -110,7 +110,7 @@ class OwnershipAdapterTest {
         .hasMessageContaining("IsElection");
     assertThatThrownBy(() -> start(Map.of("IsElection", Value.of(true), "HasFactory", Value.of(true))))
         .isInstanceOf(BadTraceConstantException.class).hasMessageContaining("HasFactory");
-    try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false)))) {
+    try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false), "HasFactory", Value.of(false)))) {
       assertThatThrownBy(() -> actor.perform("ACTIVATE", Map.of())).isInstanceOf(UnknownActionException.class);
       assertThatThrownBy(() -> actor.perform("Acquired", Map.of("e", Value.of(0))))
           .isInstanceOf(BadParameterException.class);

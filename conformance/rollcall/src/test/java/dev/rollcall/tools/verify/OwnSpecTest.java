@@ -213,7 +213,7 @@ class OwnSpecTest {
 
     CommandRun run = validate(lines, "--limit", "charsPerState=100");
 
-    assertThat(run.err()).contains("run.jsonl:2:35: the line has more than 100 characters", "--limit charsPerState=N");
+    assertThat(run.err()).contains("run.jsonl:2: the line has more than 100 characters", "--limit charsPerState=N");
     assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(validate(lines, "--limit", "charsPerState=" + (199 + UP.length())).exit()).isZero();
     assertThat(CommandRun.of("validate", "--limit", "charsPerState=10", log.toString()).err())
