@@ -38,6 +38,8 @@ class HeartbeatWatchTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   /** The number of seconds for which a member monitors additional nodes, for example after it has joined. */
   private static final int WIDENED_SECONDS = 21;
+  /** The window grows by one for each node that the member suspects, and by one for each that has enough votes. */
+  private static final int WINDOW_AFTER_TWO_DEATHS = WideWindow.INITIAL + 2 + 2;
 
   private final MemoryStore store = new MemoryStore();
   private final Map<NodeId, Long> living = new TreeMap<>();
@@ -116,7 +118,7 @@ class HeartbeatWatchTest {
     passSeconds(60);
     assertThat(watched()).isEqualTo(SUCCESSORS);
     kill(60, 62);
-    assertThat(passSeconds(25)).isEqualTo(WideWindow.INITIAL + 2);
+    assertThat(passSeconds(25)).isEqualTo(WINDOW_AFTER_TWO_DEATHS);
   }
 
   @Test
@@ -185,7 +187,7 @@ class HeartbeatWatchTest {
       }
     });
     kill(0, 2);
-    assertThat(passSeconds(25)).isEqualTo(WideWindow.INITIAL + 2);
+    assertThat(passSeconds(25)).isEqualTo(WINDOW_AFTER_TWO_DEATHS);
     assertThat(conflicts).hasValueGreaterThan(5);
   }
 
