@@ -218,7 +218,10 @@ public final class TestCluster implements AutoCloseable {
     return observer;
   }
 
-  /** Returns what the application's code has thrown on any node or observer, in order; at most the first 1,000. */
+  /**
+   * Returns what the application's code has thrown on any node or observer, in order; at most the first 1,000. Omits
+   * what a process throws after its {@linkplain TestNode#crash crash}.
+   */
   public List<Throwable> failures() {
     return List.copyOf(failures);
   }

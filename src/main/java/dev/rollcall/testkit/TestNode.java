@@ -10,7 +10,6 @@ import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,12 @@ public final class TestNode {
   private final AtomicReference<Run> run;
 
   /** One process of the node. */
-  private record Run(RunningMember member, StoreLink link, PausableClock clock, AtomicBoolean crashed) {}
+  private record Run(RunningMember member, StoreLink link, PausableClock clock, AtomicReference<State> state) {}
+
+  /** Whether a process runs, or else what has ended it: a crash, or the closing of the cluster. */
+  private enum State {
+    RUNNING, CRASHED, CLOSED
+  }
 
   /** Starts the first process, which begins to join. */
   TestNode(TestCluster cluster, NodeId id, TestCluster.Application application, Latency latency) {
@@ -43,7 +47,15 @@ public final class TestNode {
     StoreLink link = new StoreLink(cluster.store());
     link.setLatency(latency);
     PausableClock clock = new PausableClock();
-    ClusterMember.Builder builder = new MemberBuilder(cluster.name(), id, link).onFailure(cluster::record)
+    AtomicReference<State> state = new AtomicReference<>(State.RUNNING);
+    Consumer<Throwable> onFailure = failure -> {
+      State now = state.get();
+      // A callback may still be evaluating its assertion when the test ends.
+      if (now == State.RUNNING || (now == State.CLOSED && failure instanceof AssertionError)) {
+        cluster.record(failure);
+      }
+    };
+    ClusterMember.Builder builder = new MemberBuilder(cluster.name(), id, link).onFailure(onFailure)
         .config(cluster.config()).clock(clock::nanos).wallClock(clock::instant).warmUp(false);
     ClusterMember started;
     try {
@@ -59,7 +71,7 @@ public final class TestNode {
     if (started instanceof RunningMember member && member.node().equals(id)
         && member.cluster().equals(cluster.name())) {
       member.join();
-      return new Run(member, link, clock, new AtomicBoolean());
+      return new Run(member, link, clock, state);
     }
     throw new IllegalArgumentException(
         "the application of " + id + " must return the result of start() on the builder that it is given");
@@ -154,7 +166,7 @@ public final class TestNode {
   private Run running() {
     cluster.requireOpen();
     Run now = run();
-    if (now.crashed().get()) {
+    if (now.state().get() != State.RUNNING) {
       throw new IllegalStateException(id + " has crashed; restart() starts it again");
     }
     return now;
@@ -163,18 +175,20 @@ public final class TestNode {
   /**
    * Kills the process. Nothing more of it reaches the store, so it neither leaves, resigns nor hands anything over,
    * even with {@link ClusterMember.Builder#leaveOnClose}. Unlike in a real crash, its stop callbacks are invoked and
-   * its jobs are interrupted, so that their threads end.
+   * its jobs are interrupted, so that their threads end. What it throws from now on is neither logged nor
+   * {@linkplain TestCluster#failures recorded}.
    */
   public void crash() {
     Run now;
     synchronized (lock) {
       now = running();
-      now.crashed().set(true);
+      now.state().set(State.CRASHED);
     }
     halt(now);
   }
 
   private static void halt(Run run) {
+    run.member().stopLogging();
     run.link().close();
     run.clock().resume();
     run.member().halt();
@@ -187,18 +201,18 @@ public final class TestNode {
    */
   public void restart() {
     cluster.requireOpen();
-    stop();
+    stop(run(), State.CRASHED);
     Run replaced = run.getAndSet(launch(link().latency));
     // Another thread may have restarted the node meanwhile.
-    stop(Objects.requireNonNull(replaced));
+    stop(Objects.requireNonNull(replaced), State.CRASHED);
   }
 
   void stop() {
-    stop(run());
+    stop(run(), State.CLOSED);
   }
 
-  private static void stop(Run run) {
-    if (!run.crashed().getAndSet(true)) {
+  private static void stop(Run run, State end) {
+    if (run.state().compareAndSet(State.RUNNING, end)) {
       halt(run);
     }
   }
@@ -212,7 +226,7 @@ public final class TestNode {
   }
 
   boolean hasCrashed() {
-    return run().crashed().get();
+    return run().state().get() != State.RUNNING;
   }
 
   @Override

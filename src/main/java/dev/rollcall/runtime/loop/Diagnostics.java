@@ -37,6 +37,7 @@ public final class Diagnostics implements Executor {
   /** How often each count is due beyond that bound. */
   private final Map<String, Long> excess = new ConcurrentHashMap<>();
   private volatile @Nullable ThreadPoolExecutor writer;
+  private volatile boolean isLogging = true;
 
   private record Write(boolean isCount, long queuedNanos) {}
 
@@ -56,9 +57,14 @@ public final class Diagnostics implements Executor {
   /** Queues a log line. */
   @Override
   public void execute(Runnable line) {
-    if (hasRoom()) {
+    if (isLogging && hasRoom()) {
       enqueueWrite(false, line);
     }
+  }
+
+  /** Drops all later log lines. Those that are queued are still written. */
+  public void stopLogging() {
+    isLogging = false;
   }
 
   /** Queues a call of the metrics. */
