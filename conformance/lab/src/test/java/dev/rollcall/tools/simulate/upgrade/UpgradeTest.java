@@ -10,8 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
 import dev.rollcall.doctor.Defect;
 import dev.rollcall.doctor.Examination;
+import dev.rollcall.runtime.loop.Supervisor;
+import dev.rollcall.runtime.observer.ObserverDriver;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.NodeStatus;
 import dev.rollcall.status.StatusReader;
@@ -23,6 +26,7 @@ import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import dev.rollcall.tools.simulate.schedule.SimulationResult;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +112,30 @@ class UpgradeTest {
     }
     assertThat(steps).doesNotContainKeys("MarkNodeFailed", "TakeOver");
     assertNoViolations(fleet);
+  }
+
+  @Test
+  void an_observer_is_current_until_the_last_member_of_the_previous_release_has_died() {
+    Fleet fleet = Fleets.checked(MembershipConfig.DEFAULT, false, 1);
+    fleet.useBuilds((node, time) -> previous);
+    Fleets.start(fleet, 2);
+    ObserverDriver observer = new ObserverDriver(fleet.store(), fleet.keys(), MembershipListener.SILENT,
+        fleet.time()::nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {}, new Supervisor(failure -> {}));
+
+    for (FleetMember member : fleet.members()) {
+      for (int second = 0; second < 60; second++) {
+        observer.run();
+        assertThat(observer.isCurrent()).isTrue();
+        fleet.time().pass(Duration.ofSeconds(1));
+      }
+      member.crash();
+    }
+    for (int second = 0; second < 40; second++) {
+      fleet.time().pass(Duration.ofSeconds(1));
+      observer.run();
+    }
+
+    assertThat(observer.isCurrent()).isFalse();
   }
 
   @ParameterizedTest
