@@ -13,7 +13,7 @@ import java.util.function.IntPredicate;
  * @param balances whether the member moves actors to less loaded members
  * @param requiredActors the actors that the member keeps placed
  * @param startTimeout how long the start of an actor may take; empty for no limit
- * @param strictHandlerOrder whether slow handlers of a worker also run one at a time
+ * @param strictHandlerOrder whether the queued handlers of different threads also run one at a time
  * @param joinAwaitsProbes whether a join counts only the peers that have answered a probe
  * @param triesAgain whether a request is retried after the given number of failed attempts
  * @param jitter supplies numbers from 0 (inclusive) to 1 (exclusive); thread-safe

@@ -3,6 +3,8 @@ package dev.rollcall.runtime.actors;
 import static dev.rollcall.runtime.ManualMember.CONFIG;
 import static dev.rollcall.runtime.ManualMember.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
@@ -22,6 +24,9 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,69 +127,73 @@ class BlockedWorkersTest {
     assertThat(served).hasSize(200).isSorted();
   }
 
-  /** A handler blocks by letting time pass, so the threads that take over from it run nested in it. */
-  private void block(Duration time) {
-    n1.advance(time.plusNanos(1_000));
+  @Test
+  void a_request_for_an_open_worker_waits_only_for_the_earlier_ones_of_its_thread() {
+    n1.advanceUntilDone(actors.activate(CART));
+    actors.worker(CART, Object.class);
+    runAll(opens);
+
+    CompletableFuture<Object> later = actors.worker(CART, Object.class);
+    n1.advance(CONFIG.leaseDuration());
+
+    assertThat(later).isNotDone();
+    assertThat(onAnotherThread(() -> actors.worker(CART, Object.class))).isCompleted();
     runAll(handlers);
+    assertThat(later).isCompleted();
+    assertThat(actors.worker(CART, Object.class)).isCompleted();
+  }
+
+  private static <T> T onAnotherThread(Supplier<T> call) {
+    return CompletableFuture.supplyAsync(call, task -> new Thread(task).start()).join();
   }
 
   @Test
-  void quick_handlers_stay_on_one_thread_however_long_the_backlog_takes() {
+  void a_cancelled_request_does_not_let_a_later_one_overtake() {
     n1.advanceUntilDone(actors.activate(CART));
     List<Integer> served = new ArrayList<>();
-    IntStream.range(0, 2000).forEach(i -> actors.worker(CART, Object.class).thenRun(() -> {
-      block(Duration.ofNanos(50_000));
-      served.add(i);
-    }));
+    actors.worker(CART, Object.class).thenRun(() -> served.add(1));
+    runAll(opens);
+
+    actors.worker(CART, Object.class).cancel(false);
+    actors.worker(CART, Object.class).thenRun(() -> served.add(3));
+    runAll(handlers);
+
+    assertThat(served).containsExactly(1, 3);
+  }
+
+  /** The test's thread serves every backlog, as one thread of the pool may. */
+  @Test
+  void the_request_of_a_handler_does_not_wait_for_unrelated_ones_of_the_thread_that_runs_it() {
+    ActorId other = ActorId.of("other");
+    n1.advanceUntilDone(actors.activate(CART));
+    n1.advanceUntilDone(actors.activate(other));
+    CompletableFuture<Boolean> isServedAtOnce =
+        actors.worker(CART, Object.class).thenApply(cart -> actors.worker(other, Object.class).isDone());
+    actors.worker(other, Object.class);
 
     runAll(opens);
     runAll(handlers);
 
-    assertThat(served).hasSize(2000).isSorted();
+    assertThat(isServedAtOnce).isCompletedWithValue(true);
   }
 
   @Test
-  void one_thread_takes_over_from_a_blocked_handler_and_after_50_ms_each_request_gets_its_own() {
+  void a_handler_may_wait_for_the_stage_of_an_earlier_request_but_not_for_a_later_request() {
     n1.advanceUntilDone(actors.activate(CART));
-    List<Integer> newThreads = new ArrayList<>();
-    for (int millis : List.of(40, 5, 5)) {
-      actors.worker(CART, Object.class).thenRun(() -> {
-        n1.advance(Duration.ofMillis(millis).plusNanos(1_000));
-        newThreads.add(handlers.size());
-      });
-    }
-    List<CompletableFuture<Object>> others =
-        IntStream.range(0, 20).mapToObj(i -> actors.worker(CART, Object.class)).toList();
+    CompletableFuture<Object> earlier = actors.worker(CART, Object.class).thenCompose(any -> new CompletableFuture<>());
+    List<CompletableFuture<Object>> later = new ArrayList<>();
+    CompletableFuture<Void> handled = actors.worker(CART, Object.class).thenRun(() -> {
+      assertThatThrownBy(() -> earlier.get(0, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+      assertThatIllegalStateException().isThrownBy(() -> later.get(0).get(0, TimeUnit.SECONDS))
+          .withMessageContaining("a handler of cart waits for a request that is queued behind it");
+    });
+    later.add(actors.worker(CART, Object.class));
 
     runAll(opens);
-    handlers.remove().run();
-
-    assertThat(newThreads).containsExactly(1, 2, 2 + others.size());
-    assertThat(others).allMatch(CompletableFuture::isDone);
-  }
-
-  @Test
-  void a_thread_that_was_relieved_of_a_backlog_serves_no_further_request() throws InterruptedException {
-    n1.advanceUntilDone(actors.activate(CART));
-    CompletableFuture<Void> unblocked = new CompletableFuture<>();
-    CompletableFuture<Void> ended = new CompletableFuture<>();
-    actors.worker(CART, Object.class).thenRun(() -> {
-      hanging.release();
-      unblocked.join();
-    });
-    actors.worker(CART, Object.class).thenRun(() -> {
-      unblocked.complete(null);
-      ended.join();
-    });
-    CompletableFuture<Thread> third = actors.worker(CART, Object.class).thenApply(worker -> Thread.currentThread());
-    runAll(opens);
-    CompletableFuture.runAsync(handlers.remove(), task -> new Thread(task).start()).thenRun(() -> ended.complete(null));
-    hanging.acquire();
-
-    n1.advance(SETTINGS.pollInterval().multipliedBy(2).plusMillis(1));
     runAll(handlers);
 
-    assertThat(third).isCompletedWithValue(Thread.currentThread());
+    assertThat(handled).isCompleted();
+    assertThat(later.get(0)).isCompleted();
   }
 
   @Test

@@ -71,6 +71,18 @@ class StrictHandlerOrderTest {
   }
 
   @Test
+  void a_request_of_another_thread_queues_behind_the_backlog_too() throws Exception {
+    holdUpFirstHandler(() -> {});
+
+    CompletableFuture<Object> behind =
+        CompletableFuture.supplyAsync(this::worker, task -> new Thread(task).start()).get(1, MINUTES);
+
+    assertThat(behind).isNotDone();
+    mayReturn.countDown();
+    assertThat(behind.get(1, MINUTES)).isNotNull();
+  }
+
+  @Test
   void a_backlog_does_not_hold_up_another_actor() throws Exception {
     CompletableFuture<Void> first = holdUpFirstHandler(() -> {});
     ActorId other = ActorId.of("other");

@@ -137,7 +137,7 @@ public enum Guarantee {
    * returned, only a conflict is retried; after another failure, the election fails over with the lease.
    */
   CLOSE_RELEASES_ELECTIONS(Kind.PROMISE),
-  /** Handlers that have waited for a worker run in call order: within a time budget, or always in strict order. */
+  /** One thread's requests reach a worker in call order. Those of others are concurrent, except in strict order. */
   HANDLERS_KEEP_ORDER(Kind.PROMISE),
 
   // Locks

@@ -26,9 +26,6 @@ final class DispatchScenarios extends ClusterScript {
   private static final int REQUEST_THREADS = Purpose.ACTORS.quota();
   /** How long the stage of a failed placement runs before other failures overtake it. */
   private static final Duration SLOW_STAGE = Duration.ofMillis(50);
-  private static final Duration HANDLER_BUDGET = Duration.ofMillis(40);
-  /** The budget of each thread that takes over from a blocked handler. */
-  private static final Duration TAKEOVER_BUDGET = Duration.ofMillis(5);
 
   private interface Wait {
     void until(CompletableFuture<?> future) throws Exception;
@@ -157,7 +154,7 @@ final class DispatchScenarios extends ClusterScript {
   }
 
   @Checks(HANDLERS_KEEP_ORDER)
-  void handlers_run_one_at_a_time_within_their_budget_or_in_strict_order() {
+  void the_handlers_of_one_thread_run_one_at_a_time_also_after_the_worker_has_opened() {
     boolean isStrict = oneOf(false, true);
     ScriptedMember n1 = member(WORKER, builder -> builder.strictHandlerOrder(isStrict));
     List<String> handlers = names("handler ", 4);
@@ -168,24 +165,54 @@ final class DispatchScenarios extends ClusterScript {
       await(n1.deactivate("x").succeeds());
     });
 
-    openWithBacklog(n1, handlers);
+    openWithBacklog(n1, handlers.subList(0, 3));
+    handle(n1, "x", handlers.get(3));
     for (int i = 1; i < handlers.size(); i++) {
-      keep(not(n1.saw(handlers.get(i))), isStrict ? MOMENT : HANDLER_BUDGET.dividedBy(handlers.size()));
+      keep(not(n1.saw(handlers.get(i))), MOMENT);
       n1.unblock(handlers.get(i - 1));
       await(n1.saw(handlers.get(i)), AT_ONCE);
     }
   }
 
   @Checks(HANDLERS_KEEP_ORDER)
-  void blocked_handlers_hold_up_the_backlog_only_for_their_budget() {
+  void the_handlers_of_16_threads_run_at_once_during_and_after_a_start() {
     ScriptedMember n1 = member(WORKER);
-    List<String> handlers = names("handler ", 8);
-    handlers.forEach(n1::block);
+    List<String> rounds = names("round ", 3);
+    rounds.forEach(n1::block);
+    n1.block("start x");
+    n1.take("x");
 
-    openWithBacklog(n1, handlers);
-    awaitAfter(n1.saw("handler 2"), HANDLER_BUDGET);
-    awaitAfter(n1.saw("handler 3"), TAKEOVER_BUDGET);
-    awaitAfter(n1.saw(handlers.toArray(String[]::new)), TAKEOVER_BUDGET);
+    for (String caller : names("caller ", 16)) {
+      n1.onThread(caller, () -> {
+        rounds.forEach(round -> worker(n1, "x").thenRun(() -> n1.callback(round)).join());
+        return null;
+      });
+    }
+    keep(not(n1.saw(rounds.get(0))), MOMENT);
+    n1.unblock("start x");
+    for (String round : rounds) {
+      await(n1.saw(16, round), AT_ONCE);
+      n1.unblock(round);
+    }
+  }
+
+  @Checks(FUTURES_COMPLETE)
+  void the_handlers_of_two_starting_actors_can_wait_for_the_worker_of_the_other() {
+    ScriptedMember n1 = member(WORKER);
+    Wait wait = oneOf(anyDirectWait(), future -> awaitCombined(n1, future));
+    List<Call<Void>> handlers = new ArrayList<>();
+    for (String actor : List.of("x", "y")) {
+      n1.block("start " + actor);
+      n1.take(actor);
+      n1.on("handler of " + actor, () -> wait.until(worker(n1, actor.equals("x") ? "y" : "x")));
+      handlers.add(handle(n1, actor, "handler of " + actor));
+      handlers.add(handle(n1, actor, "handler of " + actor));
+    }
+
+    n1.unblock("start x");
+    either(() -> {}, () -> await(n1.saw("handler of x"), AT_ONCE));
+    n1.unblock("start y");
+    handlers.forEach(handler -> await(handler.succeeds(), AT_ONCE));
   }
 
   /** Starts a process whose request threads are a pool of the application. It does not join. */
@@ -241,11 +268,16 @@ final class DispatchScenarios extends ClusterScript {
   private void openWithBacklog(ScriptedMember member, List<String> handlers) {
     member.block("start x");
     member.take("x");
-    handlers.forEach(name -> member.call("worker(x) for " + name,
-        api -> worker(member, "x").thenRun(() -> member.callback(name))));
+    handlers.forEach(name -> handle(member, "x", name));
     keep(not(member.saw(handlers.get(0))), MOMENT);
     member.unblock("start x");
     await(member.saw(handlers.get(0)), AT_ONCE);
+  }
+
+  /** Requests the worker on the script's thread, with a handler that is a callback of that name. */
+  private static Call<Void> handle(ScriptedMember member, String actor, String name) {
+    return member.call("worker(" + actor + ") for " + name,
+        api -> worker(member, actor).thenRun(() -> member.callback(name)));
   }
 
   /** Attaches a stage, which is a callback of that name. It runs whether the request succeeds or fails. */

@@ -62,31 +62,33 @@ final class SimulatedPrograms implements AutoCloseable {
 
   private final Fleet fleet = Fleets.checked(CONFIG, false, 1);
 
-  /** 60 handlers of 200 ms each wait for a shard that is opening. */
+  /** The handlers of 60 threads, of 200 ms each, wait for a shard that is opening. */
   String coldBurst() {
-    Actors actors = join(builder -> builder.actorFactory((shard, fence) -> {
+    FleetMember host = join(builder -> builder.actorFactory((shard, fence) -> {
       block(500);
       return () -> {};
-    })).api().actors();
+    }));
+    Actors actors = host.api().actors();
     await(actors.place(SHARD));
-    List<CompletableFuture<Void>> replies =
-        IntStream.range(0, 60).mapToObj(i -> actors.worker(SHARD, Object.class).thenRun(() -> block(200))).toList();
+    List<CompletableFuture<Void>> replies = new ArrayList<>();
+    IntStream.range(0, 60).forEach(i -> host.simulated().threads().start("caller " + i,
+        () -> replies.add(actors.worker(SHARD, Object.class).thenRun(() -> block(200)))));
     fleet.time().pass(Duration.ofMillis(800));
     return "answered within 800 ms: " + succeeded(replies);
   }
 
   /** One handler of 15 ms is among 4,000 of 0.02 ms. */
   String quickHandlers() {
-    return backlog(false, 4_000, i -> i == 3_000 ? Duration.ofMillis(15) : Duration.ofNanos(20_000));
+    return backlog(4_000, i -> i == 3_000 ? Duration.ofMillis(15) : Duration.ofNanos(20_000));
   }
 
   /** 40 handlers of 5 ms rely on their order. */
   String orderedBacklog() {
-    return backlog(true, 40, i -> Duration.ofMillis(5));
+    return backlog(40, i -> Duration.ofMillis(5));
   }
 
-  private String backlog(boolean isStrict, int count, IntFunction<Duration> durations) {
-    Actors actors = join(builder -> builder.strictHandlerOrder(isStrict).actorFactory((shard, fence) -> {
+  private String backlog(int count, IntFunction<Duration> durations) {
+    Actors actors = join(builder -> builder.actorFactory((shard, fence) -> {
       block(500);
       return () -> {};
     })).api().actors();
