@@ -158,14 +158,15 @@ final class DispatchScenarios extends ClusterScript {
     boolean isStrict = oneOf(false, true);
     ScriptedMember n1 = member(WORKER, builder -> builder.strictHandlerOrder(isStrict));
     List<String> handlers = names("handler ", 4);
-    handlers.forEach(n1::block);
+    List<String> early = handlers.subList(0, 3);
+    early.forEach(n1::block);
     either(() -> {}, () -> {
       n1.block("earlier 1");
       openWithBacklog(n1, names("earlier ", 2));
       await(n1.deactivate("x").succeeds());
     });
 
-    openWithBacklog(n1, handlers.subList(0, 3));
+    openWithBacklog(n1, early);
     handle(n1, "x", handlers.get(3));
     for (int i = 1; i < handlers.size(); i++) {
       keep(not(n1.saw(handlers.get(i))), MOMENT);
