@@ -8,6 +8,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.store.ReadView;
+import java.util.function.Function;
 
 /**
  * Rejects an actor's writes once its epoch has ended. Immutable.
@@ -23,9 +24,14 @@ public record ActorFence(Keys keys, ActorId actor, ActorHost host, long epoch) i
 
   @Override
   public void check(ReadView transaction) {
+    check(transaction, keys.actors().areOfElections() ? this::formerLeader : this::formerHost);
+  }
+
+  /** @param message returns the message of the exception, given the placement that has replaced this epoch */
+  public void check(ReadView transaction, Function<PlacementRecord, String> message) {
     PlacementRecord placement = new Placements(transaction, keys).placement(actor);
     if (placement.epoch() != epoch || !placement.isAt(host)) {
-      throw new StaleFenceException(keys.actors().areOfElections() ? formerLeader(placement) : formerHost(placement));
+      throw new StaleFenceException(message.apply(placement));
     }
   }
 

@@ -85,7 +85,7 @@ public final class TestNode {
     return id;
   }
 
-  /** Returns the member of the node's latest process. To stop the node gracefully, let this member leave. */
+  /** Returns the member of the node's latest process. To stop the node gracefully, close this member. */
   public ClusterMember member() {
     return run().member();
   }
@@ -173,10 +173,9 @@ public final class TestNode {
   }
 
   /**
-   * Kills the process. Nothing more of it reaches the store, so it neither leaves, resigns nor hands anything over,
-   * even with {@link ClusterMember.Builder#leaveOnClose}. Unlike in a real crash, its stop callbacks are invoked and
-   * its jobs are interrupted, so that their threads end. What it throws from now on is neither logged nor
-   * {@linkplain TestCluster#failures recorded}.
+   * Kills the process. Nothing more of it reaches the store, so it neither leaves, resigns nor hands anything over.
+   * Unlike in a real crash, its stop callbacks are invoked and its jobs are interrupted, so that their threads end.
+   * What it throws from now on is neither logged nor {@linkplain TestCluster#failures recorded}.
    */
   public void crash() {
     Run now;

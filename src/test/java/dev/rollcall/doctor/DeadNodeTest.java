@@ -24,8 +24,8 @@ class DeadNodeTest {
   private final MemoryStore store = new MemoryStore();
 
   private ClusterMember joined() {
-    ClusterMember member =
-        ClusterMember.builder("orders", N1, store).config(CONFIG).journal(Duration.ofDays(1)).start();
+    ClusterMember member = ClusterMember.builder("orders", N1, store).config(CONFIG).leaveOnClose(Duration.ZERO)
+        .journal(Duration.ofDays(1)).start();
     member.join().join();
     return member;
   }
@@ -77,7 +77,8 @@ class DeadNodeTest {
   @Tag("realtime")
   void a_lower_drift_than_the_recorded_one_does_not_shorten_the_wait() throws Exception {
     MembershipConfig drifting = MembershipConfig.builder().leaseDuration(CONFIG.leaseDuration()).maxDrift(0.99).build();
-    try (ClusterMember member = ClusterMember.builder("orders", N1, store).config(drifting).start()) {
+    try (ClusterMember member =
+        ClusterMember.builder("orders", N1, store).config(drifting).leaveOnClose(Duration.ZERO).start()) {
       member.join().join();
     }
     long began = System.nanoTime();

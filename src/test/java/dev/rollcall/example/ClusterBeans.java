@@ -5,7 +5,6 @@ import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.fdb.FdbStore;
-import java.time.Duration;
 
 /** For Spring: add {@code @Configuration} here, and {@code @Bean} to both methods. */
 class ClusterBeans {
@@ -14,8 +13,7 @@ class ClusterBeans {
   }
 
   ClusterMember member(Store store) { // Depends on the store, so it is closed before the store.
-    ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store)
-        .leaveOnClose(Duration.ofSeconds(20)).start();
+    ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store).start();
     member.join(); // Does not wait, so the application starts even without a quorum.
     return member;
   }

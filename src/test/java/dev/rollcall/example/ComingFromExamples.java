@@ -55,8 +55,7 @@ final class ComingFromExamples {
   /** The equivalent of leaderelection.RunOrDie in the Kubernetes Go client. */
   static ClusterMember runController(Store store, NodeId pod, Runnable controller) {
     ClusterMember member = ClusterMember.builder("controllers", pod, store)
-        .config(MembershipConfig.builder().leaseDuration(Duration.ofSeconds(15)).build())
-        .leaveOnClose(Duration.ofSeconds(20)).start();
+        .config(MembershipConfig.builder().leaseDuration(Duration.ofSeconds(15)).build()).start();
     member.join();
     member.election("scaler").whileLeading(controller::run); // Interrupted when leadership ends.
     return member; // Close it on shutdown, so that the controller stops and another pod takes over.

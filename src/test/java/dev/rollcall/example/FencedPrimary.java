@@ -7,7 +7,6 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.fdb.FdbStore;
-import java.time.Duration;
 
 /** The program of docs/getting-started.md, in which only the primary increments a counter. */
 final class FencedPrimary {
@@ -17,8 +16,7 @@ final class FencedPrimary {
 
   public static void main(String[] args) throws InterruptedException {
     Store store = FdbStore.open(FdbOptions.DEFAULT); // Reads FDB_CLUSTER_FILE.
-    ClusterMember member = ClusterMember.builder("counting", NodeId.of(System.getenv("NODE")), store)
-        .leaveOnClose(Duration.ofSeconds(20)).start();
+    ClusterMember member = ClusterMember.builder("counting", NodeId.of(System.getenv("NODE")), store).start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
       member.close();
       store.close();

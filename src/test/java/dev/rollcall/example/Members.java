@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
-/** Starts members with short leases, so that failovers in tests are fast. */
+/** Starts members with short leases, so that failovers in tests are fast. They close without leaving. */
 final class Members {
   private static final MembershipConfig CONFIG = MembershipConfig.builder()
       .leaseDuration(Duration.ofSeconds(1)).failureTimeout(Duration.ofSeconds(2)).build();
@@ -19,7 +19,8 @@ final class Members {
   private Members() {}
 
   static ClusterMember join(Store store, String id) throws Exception {
-    ClusterMember member = ClusterMember.builder("example", NodeId.of(id), store).config(CONFIG).start();
+    ClusterMember member =
+        ClusterMember.builder("example", NodeId.of(id), store).config(CONFIG).leaveOnClose(Duration.ZERO).start();
     member.join().get(60, TimeUnit.SECONDS);
     return member;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.runtime.RunningMember;
 import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
@@ -164,10 +165,15 @@ final class Scenario implements AutoCloseable {
       case PAUSE -> victim.pause();
       case CRASH -> {
         victim.crash();
-        member(victim).close();
+        halt(member(victim));
       }
       case LEAVE -> member(victim).leave();
     }
+  }
+
+  /** Stops a member that has lost its store, because {@code close()} would try to leave until the lease expires. */
+  private static void halt(ClusterMember member) {
+    ((RunningMember) member).halt();
   }
 
   /** Begins the fault. An outage has also ended when this method returns. */
@@ -234,7 +240,7 @@ final class Scenario implements AutoCloseable {
     try {
       cluster.close();
     } finally {
-      adopted.values().forEach(ClusterMember::close);
+      adopted.values().forEach(Scenario::halt);
     }
   }
 }

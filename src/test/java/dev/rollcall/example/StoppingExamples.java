@@ -12,8 +12,7 @@ final class StoppingExamples {
   private StoppingExamples() {}
 
   static ClusterMember startAndLeaveOnSignal(Store store) {
-    ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store)
-        .leaveOnClose(Duration.ofSeconds(20)).start();
+    ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store).start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
       member.close(); // Leaves the cluster first.
       store.close();
@@ -24,9 +23,7 @@ final class StoppingExamples {
 
   static ClusterMember.Builder drainInTime(ClusterMember.Builder builder) {
     MembershipConfig config = MembershipConfig.DEFAULT;
-    builder.config(config)
-        .settings(MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(15)))
-        .leaveOnClose(Duration.ofSeconds(20));
+    builder.config(config).settings(MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(15)));
     return builder;
   }
 }

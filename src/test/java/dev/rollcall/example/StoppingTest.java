@@ -85,26 +85,23 @@ class StoppingTest {
 
   @Test
   void the_documented_shutdown_timeouts_fit_into_the_kubernetes_grace_period() throws IOException {
-    Duration drain = Duration.ofSeconds(number("withDrainTimeout\\(Duration\\.ofSeconds\\((\\d+)\\)\\)"));
-    Duration leave = Duration.ofSeconds(number("leaveOnClose\\(Duration\\.ofSeconds\\((\\d+)\\)\\)"));
-    Duration grace = Duration.ofSeconds(number("terminationGracePeriodSeconds: (\\d+)"));
-    assertThat(drain).isLessThan(leave);
-    assertThat(grace).isGreaterThan(leave.plus(MembershipConfig.DEFAULT.leaseDuration()));
+    assertThat(number(PAGE, "terminationGracePeriodSeconds: (\\d+)")).isGreaterThan(longestClose(PAGE).toSeconds());
   }
 
   @Test
   void the_shutdown_of_the_sample_service_fits_into_its_kubernetes_and_systemd_timeouts() throws IOException {
     Path service = ROOT.resolve("src/it/service");
-    Path main = service.resolve("src/main/java/example/Service.java");
-    Duration leave = Duration.ofSeconds(number(main, "leaveOnClose\\(Duration\\.ofSeconds\\((\\d+)\\)\\)"));
-    Duration all = leave.plus(MembershipConfig.DEFAULT.leaseDuration());
+    Duration all = longestClose(service.resolve("src/main/java/example/Service.java"));
     assertThat(number(service.resolve("kubernetes.yaml"), "terminationGracePeriodSeconds: (\\d+)"))
         .isGreaterThan(all.toSeconds());
     assertThat(number(service.resolve("orders.service"), "TimeoutStopSec=(\\d+)")).isGreaterThan(all.toSeconds());
   }
 
-  private static long number(String pattern) throws IOException {
-    return number(PAGE, pattern);
+  /** Returns the time for the leave, and a lease for the waits that follow it. */
+  private static Duration longestClose(Path sample) throws IOException {
+    Duration drain = Duration.ofSeconds(number(sample, "withDrainTimeout\\(Duration\\.ofSeconds\\((\\d+)\\)\\)"));
+    Duration lease = MembershipConfig.DEFAULT.leaseDuration();
+    return drain.plus(lease.dividedBy(2)).plus(lease);
   }
 
   private static long number(Path file, String pattern) throws IOException {

@@ -226,7 +226,8 @@ class BlockedDiagnosticsTest {
       }
     };
     ClusterMember member = TestMembers.join(ClusterMember.builder("blocked", NodeId.of("n1"), store)
-        .config(TestMembers.leaseOfMinutes(10)).listener(listener).metrics(blocking).start());
+        .config(TestMembers.leaseOfMinutes(10)).listener(listener).metrics(blocking)
+        .leaveOnClose(Duration.ZERO).start());
 
     CompletableFuture<Void> closed = CompletableFuture.runAsync(member::close).thenRun(() -> timeline.add("closed"));
 

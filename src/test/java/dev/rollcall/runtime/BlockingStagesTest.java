@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -360,7 +361,7 @@ class BlockingStagesTest {
 
   private static ClusterMember.Builder builder(NodeId node, Store store) {
     return ClusterMember.builder("stages", node, store).config(TestMembers.LONG_LEASE).warmUp(false).rebalance(false)
-        .actorFactory((actor, fence) -> () -> {});
+        .actorFactory((actor, fence) -> () -> {}).leaveOnClose(Duration.ZERO);
   }
 
   private static Class<?> resultOf(Throwable failure) {

@@ -21,6 +21,7 @@ import dev.rollcall.runtime.loop.MemberThread;
 import dev.rollcall.testkit.TestCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +58,7 @@ class CallbackTest {
     CountDownLatch full = new CountDownLatch(1);
     ThreadPoolExecutor bounded = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(2));
     bounded.execute(() -> Latches.await(full));
-    ClusterMember n1 = cluster.start("n1", checks).member();
+    ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.leaveOnClose(Duration.ZERO))).member();
     ClusterMember n2 = cluster.start("n2", checks.with(builder -> builder.workers(bounded))).member();
     for (int i = 0; i < 20; i++) {
       n1.actors().activate(ActorId.of("a" + i)).get(1, TimeUnit.MINUTES);
@@ -159,7 +160,7 @@ class CallbackTest {
 
   @Test
   void actors_fail_over_even_if_a_migration_transaction_throws_an_error() throws Exception {
-    ClusterMember n1 = cluster.start("n1", checks).member();
+    ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.leaveOnClose(Duration.ZERO))).member();
     ClusterMember n2 = join(checks.start(plainMember(cluster, "n2", link).config(MEDIUM_LEASE)));
     for (int i = 0; i < 10; i++) {
       n1.actors().activate(ActorId.of("a" + i)).get(1, TimeUnit.MINUTES);
@@ -227,7 +228,7 @@ class CallbackTest {
     Platform platform = new Platform(dead, dead, Runnable::run, purpose -> Runnable::run, Runnable::run,
         (wait, atMost) -> true, () -> 0, UUID::randomUUID, manual.core().supervisor, () -> {});
     ClusterMember member = new RunningMember(
-        new Assembly(manual.context(), ManualMember.SETTINGS, manual.environment(), platform, Duration.ZERO),
+        new Assembly(manual.context(), ManualMember.SETTINGS, manual.environment(), platform, Optional.empty()),
         manual.driver());
     assertThat(member.state()).isEqualTo(NodeState.ACTIVE);
     assertThat(member.health().complainsOf(Code.THREAD_DEAD)).isFalse();

@@ -12,6 +12,7 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -38,7 +39,7 @@ class CallerInterruptTest {
 
   private void start(UnaryOperator<ClusterMember.Builder> options) {
     member = options.apply(ClusterMember.builder("interrupts", NodeId.of("n1"), link)).config(TestMembers.LONG_LEASE)
-        .warmUp(false).clock(() -> {
+        .warmUp(false).leaveOnClose(Duration.ZERO).clock(() -> {
           interruptTargetInTask();
           return System.nanoTime();
         }).start();

@@ -147,7 +147,7 @@ class CloseTest {
 
   @Test
   void close_completes_all_futures_while_the_store_throws_errors() throws Exception {
-    ClusterMember member = join(checks.start(plainMember(cluster, "n1", link)));
+    ClusterMember member = join(checks.start(plainMember(cluster, "n1", link).leaveOnClose(Duration.ZERO)));
     CountDownLatch thrown = new CountDownLatch(1);
     link.onCall(call -> {
       thrown.countDown();
@@ -236,8 +236,8 @@ class CloseTest {
   }
 
   private ClusterMember primaryWithAnActor(MembershipConfig config) throws Exception {
-    ClusterMember member =
-        checks.start(plainMember(cluster, "n1", link).config(config).actorListener(listener), listener);
+    ClusterMember member = checks.start(
+        plainMember(cluster, "n1", link).config(config).actorListener(listener).leaveOnClose(Duration.ZERO), listener);
     member.join().get(1, MINUTES);
     listener.await("primaryElected n1");
     member.actors().activate(ActorId.of("a")).get(1, MINUTES);
@@ -247,7 +247,7 @@ class CloseTest {
 
   @Test
   void a_member_that_is_closed_without_leaving_reports_the_failed_state() throws Exception {
-    ClusterMember member = cluster.start("n1", checks).member();
+    ClusterMember member = cluster.start("n1", checks.with(builder -> builder.leaveOnClose(Duration.ZERO))).member();
     ClusterMember left = cluster.start("n2", checks).member();
     left.leave().get(1, MINUTES);
     for (ClusterMember each : List.of(member, left)) {

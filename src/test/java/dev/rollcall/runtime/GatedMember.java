@@ -14,7 +14,10 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.slf4j.LoggerFactory;
 
-/** A member on real threads whose executors a test can suspend, to attach a stage before its future completes. */
+/**
+ * A member on real threads whose executors a test can suspend, to attach a stage before its future completes. It closes
+ * without leaving.
+ */
 final class GatedMember implements AutoCloseable {
   /** Replaces the random part of each backoff, so that a request soon runs out of attempts. */
   private static final double JITTER = 0.01;
@@ -30,7 +33,8 @@ final class GatedMember implements AutoCloseable {
     Platform platform = new Platform(threads.loop(), threads.timer(), suspendable(threads.listener()),
         purpose -> suspendable(threads.pool().apply(purpose)), threads.closer(), this::awaitInClose, () -> JITTER,
         threads.tokens(), threads.supervisor(), threads.shutdown());
-    this.member = ((MemberBuilder) builder).assemble(platform).start(Protocol.standard(), ActorActions.STANDARD);
+    this.member = ((MemberBuilder) builder).leaveOnClose(Duration.ZERO).assemble(platform)
+        .start(Protocol.standard(), ActorActions.STANDARD);
   }
 
   ClusterMember member() {

@@ -14,6 +14,7 @@ import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.testkit.TestCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -158,7 +159,7 @@ class GuaranteesOnThreadsTest {
   @ValueSource(strings = {"after resign", "in a job", "in a callback"})
   @Tag("slow")
   void a_closed_leader_is_replaced_without_waiting_for_its_lease(String when) throws Exception {
-    ClusterMember n1 = cluster.start("n1", checks).member();
+    ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.leaveOnClose(Duration.ZERO))).member();
     ClusterMember n2 = cluster.start("n2", checks).member();
     lead(reports(n1), () -> {});
     CompletableFuture<Long> next = reports(n2).campaign();

@@ -57,11 +57,11 @@ public final class MemberChecks implements TestCluster.Application, AutoCloseabl
     return listeners.get(member);
   }
 
-  /** Closes all members, and fails the test if a check was violated. */
+  /** Closes all members without leaving, and fails the test if a check was violated. */
   @Override
   public void close() {
     try (sampler) {
-      listeners.keySet().forEach(ClusterMember::close);
+      listeners.keySet().forEach(member -> ((RunningMember) member).halt());
     }
     assertThat(primaries).as("the terms of %s", primaries).map(Primary::term).isSorted().doesNotHaveDuplicates();
     listeners.forEach((member, listener) -> assertThat(listener.hadOverlappingCallbacks())

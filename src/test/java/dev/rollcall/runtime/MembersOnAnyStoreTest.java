@@ -88,12 +88,12 @@ class MembersOnAnyStoreTest {
 
   @Test
   @Tag("realtime")
-  void a_closed_primary_is_replaced_and_rejoins_after_a_restart() throws Exception {
+  void a_crashed_primary_is_replaced_and_rejoins_after_a_restart() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     ClusterMember primary = awaitPrimaryAmong(members);
     String id = primary.node().toString();
     long incarnation = nodeRecord(store, primary).incarnation();
-    primary.close();
+    ((RunningMember) primary).halt();
     List<ClusterMember> rest = others(members, primary);
     awaitPrimaryAmong(rest);
     rest.forEach(m -> checks.listener(m).await("failed " + id));

@@ -25,7 +25,8 @@ class NestedRequestsTest {
   private static final ActorId OTHER = ActorId.of("other");
 
   private final CompletableFuture<Optional<LeaderInfo>> leaderAtClose = new CompletableFuture<>();
-  private final ClusterMember member = builder().actorFactory((actor, fence) -> openWorker()).start();
+  private final ClusterMember member =
+      builder().actorFactory((actor, fence) -> openWorker()).leaveOnClose(Duration.ZERO).start();
   private final Actors actors = member.actors();
 
   @BeforeEach

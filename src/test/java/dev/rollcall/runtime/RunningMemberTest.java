@@ -90,7 +90,7 @@ class RunningMemberTest {
       assertThat(n2.details()).containsOnlyKeys(N1, N2);
     }
     n1.close();
-    assertThat(n1.state()).isEqualTo(NodeState.FAILED);
+    assertThat(n1.state()).isEqualTo(NodeState.LEFT);
     assertClaimsNothing();
     assertThat(n1.health().complaints()).isEmpty();
     assertThat(probes.isClosed()).isTrue();

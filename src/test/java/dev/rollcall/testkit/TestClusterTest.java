@@ -107,7 +107,7 @@ class TestClusterTest {
 
   @Test
   void the_view_of_a_settled_test_cluster_excludes_departed_and_closed_members() {
-    List<TestNode> nodes = cluster.start(3);
+    List<TestNode> nodes = cluster.start(3, (builder, store) -> builder.leaveOnClose(Duration.ZERO).start());
     nodes.get(0).member().leave();
     cluster.awaitSettled();
     assertThat(nodes.get(2).member().view().contains(nodes.get(0).id())).isFalse();

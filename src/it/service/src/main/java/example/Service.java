@@ -59,8 +59,7 @@ public final class Service implements AutoCloseable {
     member = ClusterMember.builder(cluster, node, store)
         .address(environment.getOrDefault("ADDRESS", "localhost:" + port))
         .config(config)
-        .settings(MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(15)))
-        .leaveOnClose(Duration.ofSeconds(20)) // Shorter than the stop timeouts of Kubernetes and systemd.
+        .settings(MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(15))) // See kubernetes.yaml.
         .requiredActors(Shard.ALL)
         .actorFactory((shard, fence) -> new Shard(store, cluster, shard, fence))
         .metrics(meters)

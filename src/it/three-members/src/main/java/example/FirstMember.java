@@ -16,7 +16,6 @@ public final class FirstMember {
         fence.check(transaction); // The write commits only if this member is still the primary.
         transaction.set(Bytes.utf8("last-order"), Bytes.utf8("4711"));
       }));
-      member.leave().join();
     }
     Bytes written = store.call(transaction -> transaction.get(Bytes.utf8("last-order")));
     System.out.println("last-order is " + written.toUtf8());

@@ -23,7 +23,7 @@ public final class ThreeMembers {
 
     System.out.println(primary.node() + " crashes");
     members.remove(primary);
-    primary.close(); // Without leave(), this looks like kill -9 to the others.
+    primary.close(); // This looks like kill -9 to the others.
     await(members, "is primary", ClusterMember::isPrimary);
     await(members, "runs " + shard, member -> member.actors().runs(shard)).actors().deactivate(shard).join();
 
@@ -38,6 +38,7 @@ public final class ThreeMembers {
     ClusterMember member = ClusterMember.builder("example", NodeId.of(id), store)
         .config(MembershipConfig.builder().leaseDuration(Duration.ofSeconds(2)).build()) // Too short for FoundationDB.
         .actorFactory((shard, fence) -> () -> {}) // Start the shard's work here, and return what stops it.
+        .leaveOnClose(Duration.ZERO) // Only here, so that close() can stand for a crash.
         .start();
     System.out.println(id + " joined " + member.join().join());
     return member;

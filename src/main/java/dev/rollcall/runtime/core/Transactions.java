@@ -116,7 +116,7 @@ public final class Transactions {
   }
 
   /** Returns the fence for an actor or election that is held in the given epoch. Reads nothing from the store. */
-  public Fence fence(ActorId name, OwnershipTable.Held held) {
+  public ActorFence fence(ActorId name, OwnershipTable.Held held) {
     return new ActorFence(node.keys(), name, new ActorHost(member.self, held.incarnation()), held.epoch());
   }
 }

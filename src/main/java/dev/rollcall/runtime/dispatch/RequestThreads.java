@@ -82,6 +82,10 @@ public final class RequestThreads {
     return executor.isRunningTask() || extra.isRunningTask();
   }
 
+  boolean isCallerInTask() {
+    return executor.isCallerInTask() || extra.isCallerInTask();
+  }
+
   ReliableExecutor executor() {
     return executor;
   }

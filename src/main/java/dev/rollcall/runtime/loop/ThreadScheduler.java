@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.loop;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -79,6 +80,25 @@ public interface ThreadScheduler {
 
   /** Waits like {@link CompletableFuture#get(long, TimeUnit)}. */
   <T> T get(CompletableFuture<T> future, long nanos) throws InterruptedException, ExecutionException, TimeoutException;
+
+  /** Waits until the future has completed in any way, or the time has passed. Preserves the interrupt status. */
+  default void awaitUninterruptibly(CompletableFuture<?> future, Duration atMost) {
+    Deadline limit = new Deadline(this::nanos);
+    limit.in(atMost);
+    boolean wasInterrupted = false;
+    while (!future.isDone() && limit.isAhead()) {
+      try {
+        get(future, limit.left());
+      } catch (InterruptedException e) {
+        wasInterrupted = true;
+      } catch (ExecutionException | TimeoutException e) {
+        break;
+      }
+    }
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
 
   /** Waits like {@link CompletableFuture#join()}. */
   void join(CompletableFuture<?> future);

@@ -12,6 +12,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Latches;
 import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,7 +33,7 @@ class StrictHandlerOrderTest {
       .config(TestMembers.LONG_LEASE).warmUp(false).strictHandlerOrder(true).actorFactory((actor, fence) -> {
         mayOpen.await();
         return () -> {};
-      }).start();
+      }).leaveOnClose(Duration.ZERO).start();
 
   @AfterEach
   void close() {

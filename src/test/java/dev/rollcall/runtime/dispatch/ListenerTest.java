@@ -74,7 +74,7 @@ class ListenerTest {
   @Tag("realtime")
   void member_methods_can_be_called_from_a_callback_and_concurrently_from_another_thread() throws Exception {
     for (String last : List.of("leave", "close")) {
-      ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE));
+      ClusterMember n1 = checks.start(plainMember(cluster, "n1").config(SHORT_LEASE).leaveOnClose(Duration.ZERO));
       CountDownLatch called = new CountDownLatch(1);
       checks.listener(n1).onEvent(event -> {
         if (event.equals("joined n1")) {
@@ -203,7 +203,7 @@ class ListenerTest {
   void no_event_or_future_is_lost_if_the_executor_rejects_tasks() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.executor(task -> {
       throw new RejectedExecutionException("injected failure");
-    }))).member();
+    }).leaveOnClose(Duration.ZERO))).member();
     n1.join().get(1, MINUTES);
     checks.listener(n1).await("joined n1");
     CompletableFuture<MembershipView> again = n1.join();

@@ -114,6 +114,23 @@ class LockThreadsTest {
   }
 
   @Test
+  void a_timeout_of_zero_has_the_exceptions_of_acquire() throws Exception {
+    try (Held held = n1.lock("stock").acquire(Duration.ZERO)) {
+      assertThatThrownBy(() -> n1.lock("stock").acquire(Duration.ZERO)).isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("not reentrant");
+      assertThatThrownBy(() -> n2.lock("stock").acquire(Duration.ZERO)).isInstanceOf(TimeoutException.class)
+          .hasMessage("the lock stock was not acquired within 0 s: n1 held it when it was last read");
+      assertThat(held.isHeld()).isTrue();
+    }
+    cluster.node("n2").cutOff();
+    assertThatThrownBy(() -> n2.lock("stock").acquire(Duration.ZERO)).isInstanceOf(TimeoutException.class)
+        .hasMessageContaining("the store is unavailable");
+    n1.leave().join();
+    assertThatThrownBy(() -> n1.lock("stock").acquire(Duration.ZERO)).isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("n1 has left");
+  }
+
+  @Test
   void a_lock_is_not_reentrant_and_any_thread_can_release_it() throws Exception {
     Held held = n1.lock("stock").acquire();
     assertThatThrownBy(() -> n1.lock("stock").acquire(Duration.ofSeconds(5)))
@@ -183,7 +200,7 @@ class LockThreadsTest {
       member.join().join();
       assertThatThrownBy(member.lock("stock")::acquire).isInstanceOf(InterruptedException.class);
 
-      assertThatThrownBy(() -> member.lock("stock").acquire(Duration.ZERO)).isInstanceOf(TimeoutException.class);
+      assertThatThrownBy(() -> member.lock("stock").acquire(Duration.ofNanos(1))).isInstanceOf(TimeoutException.class);
       askedAgain.countDown();
       member.lock("stock").acquire().close();
     }
@@ -192,10 +209,11 @@ class LockThreadsTest {
   @Test
   void closing_a_member_removes_it_from_the_wait_queue_of_an_election() throws Exception {
     n1.election("reports").campaign().get();
-    n2.election("reports").campaign();
+    ClusterMember n3 = cluster.start("n3", checks.with(builder -> builder.leaveOnClose(Duration.ZERO))).member();
+    n3.election("reports").campaign();
     await("it has queued").until(this::isAnyQueued);
 
-    n2.close();
+    n3.close();
 
     assertThat(isAnyQueued()).isFalse();
   }

@@ -12,12 +12,12 @@ import dev.rollcall.ClusterLock.Held;
 import dev.rollcall.Fence;
 import dev.rollcall.LeaderInfo;
 import dev.rollcall.StaleFenceException;
-import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
@@ -268,7 +268,7 @@ class LocksTest {
     settle();
     Held last = givesUp ? other : granted(request);
     last.close();
-    return new WeakReference<>(((ActorFence) last.fence()).actor().value());
+    return new WeakReference<>(((LockFence) last.fence()).election().actor().value());
   }
 
   @Test
@@ -357,12 +357,43 @@ class LocksTest {
   }
 
   @Test
-  void a_lock_timeout_of_zero_points_to_try_acquire() {
-    granted(request(n1));
-    request(n2);
+  void a_lock_timeout_blames_a_store_that_has_failed_since_it_showed_the_holder() {
+    granted(request(n2));
+    request(n1);
+    link.cut();
+    ManualMember.advance(ManualMember.SETTINGS.heartbeatInterval(), n1, n2);
 
-    assertThatThrownBy(() -> n2.driver().lock("stock").acquire(Duration.ZERO)).isInstanceOf(TimeoutException.class)
-        .hasMessageStartingWith("the lock stock was not acquired within 0 s: n1 held it when it was last read. ")
-        .hasMessageEndingWith("call tryAcquire()");
+    assertThatThrownBy(() -> n1.driver().lock("stock").acquire(Duration.ofMillis(1)))
+        .hasMessageEndingWith("1 ms: the store is unavailable or throttled; n2 held it when it was last read");
+
+    link.heal();
+    ManualMember.advance(ManualMember.CONFIG.leaseDuration(), n1, n2);
+
+    assertThatThrownBy(() -> n1.driver().lock("stock").acquire(Duration.ofMillis(1)))
+        .hasMessageEndingWith("1 ms: n2 held it when it was last read");
+  }
+
+  @Test
+  void a_lock_timeout_blames_a_store_that_does_not_answer_commits() {
+    link.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
+    request(n1);
+
+    assertThatThrownBy(() -> n1.driver().lock("stock").acquire(Duration.ofMillis(1)))
+        .hasMessageEndingWith("the store did not answer a commit");
+  }
+
+  @Test
+  void a_stale_fence_names_the_lock_as_the_application_did() {
+    String name = "tenant/42\nmigration";
+    Held first = n1.advanceUntilDone(n1.driver().lock(name).acquireAsync());
+    first.close();
+    settle();
+    assertThatThrownBy(() -> check(first.fence())).isInstanceOf(StaleFenceException.class).hasMessageStartingWith("n1 ")
+        .hasMessageEndingWith(" held the lock tenant/42\\x0amigration in term 1, which has ended: no member holds it");
+
+    n2.advanceUntilDone(n2.driver().lock(name).acquireAsync());
+
+    assertThatThrownBy(() -> check(first.fence())).hasMessageContaining("which has ended: n2 ")
+        .hasMessageEndingWith(" holds it in term 2");
   }
 }

@@ -22,6 +22,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
 import dev.rollcall.runtime.MemberChecks;
+import dev.rollcall.runtime.RunningMember;
 import dev.rollcall.testkit.StoreLink;
 import dev.rollcall.testkit.TestCluster;
 import dev.rollcall.testkit.TestNode;
@@ -157,7 +158,7 @@ class JoinAndLeaveTest {
   void a_member_closed_without_leaving_is_marked_as_failed_by_its_peers() throws Exception {
     List<ClusterMember> members = threeMembers(MEDIUM_LEASE);
     ClusterMember primary = cluster.awaitPrimary().member();
-    primary.close();
+    ((RunningMember) primary).halt();
     assertThat(primary.isPrimary()).isFalse();
     assertThat(primary.leaseLeft()).isZero();
     List<ClusterMember> rest = members.stream().filter(m -> m != primary).toList();

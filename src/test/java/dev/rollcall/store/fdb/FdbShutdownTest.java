@@ -40,7 +40,6 @@ class FdbShutdownTest {
       Store store = FdbStore.open(FdbCluster.at(Bytes.utf8(args[0])));
       ClusterMember member = join(store, "n2");
       Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-        member.leave().join();
         member.close();
         store.close();
       }));

@@ -62,7 +62,6 @@ final class RollcallRecipe implements Recipe {
 
   @Override
   public void leave() {
-    member.leave().join();
     member.close();
     store.close();
     database.close();

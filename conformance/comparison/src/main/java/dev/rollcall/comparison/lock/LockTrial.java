@@ -66,7 +66,7 @@ public final class LockTrial {
     try (AutoCloseable held = clients.get(0).acquire("free")) {
       millis = (System.nanoTime() - start) / 1e6;
     }
-    Thread.sleep(Math.max(100, Math.round(2 * millis))); // Rollcall's release does not wait for the store.
+    Thread.sleep(Math.max(100, Math.round(2 * millis))); // Each acquisition finds the store idle.
     return millis;
   }
 

@@ -107,7 +107,8 @@ final class ActorHosts implements AutoCloseable {
   }
 
   private void start(NodeId node, ActorListener listener) {
-    ClusterMember member = ClusterMember.builder("actors", node, store).config(config).actorListener(listener).start();
+    ClusterMember member = ClusterMember.builder("actors", node, store).config(config).actorListener(listener)
+        .leaveOnClose(Duration.ZERO).start();
     members.put(node, member);
     await(member.join());
   }

@@ -97,7 +97,7 @@ public final class Failover {
       int index = i;
       failover.members.add(new Member(() -> {
         running[index] = ClusterMember.builder("failover", NodeId.of("n" + (index + 1)), store)
-            .config(options.config()).settings(options.settings()).start();
+            .config(options.config()).settings(options.settings()).leaveOnClose(Duration.ZERO).start();
         running[index].join();
       }, () -> running[index].close(),
           () -> running[index].health().isHealthy() && running[index].view().size() == running.length,

@@ -41,8 +41,8 @@ public final class IdleMembers {
       try {
         List<CompletableFuture<?>> joined = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-          ClusterMember member =
-              ClusterMember.builder("idle", NodeId.of(NODE_PREFIX + i), store).config(config).start();
+          ClusterMember member = ClusterMember.builder("idle", NodeId.of(NODE_PREFIX + i), store).config(config)
+              .leaveOnClose(Duration.ZERO).start();
           running.add(member);
           joined.add(member.join());
         }

@@ -109,6 +109,11 @@ public enum Guarantee {
   START_TIMEOUT_RELEASES(Kind.PROMISE),
   /** An actor is released when its own callback waits for its {@code deactivate} or {@code move}. */
   SELF_WAIT_RELEASES(Kind.PROMISE),
+  /**
+   * {@code close()} leaves, within the drain timeout plus half a lease, and while the lease is valid. A caller for
+   * which the leave could wait closes without leaving.
+   */
+  CLOSE_LEAVES(Kind.PROMISE),
   /** The names of a member that is closed without leaving fail over, even if a callback is still running. */
   CLOSED_MEMBER_FAILS_OVER(Kind.PROMISE),
 
@@ -161,6 +166,8 @@ public enum Guarantee {
   NO_TRY_WAITS_FOR_THE_HOLDER(Kind.PROMISE),
   /** The answer of {@code tryAcquire} was true at some time during the call. */
   NO_TRY_GETS_A_STALE_ANSWER(Kind.PROMISE),
+  /** A timeout of zero gets a free lock. After a blocking acquisition, the lock is free when its close returns. */
+  FREE_LOCK_IS_GRANTED(Kind.PROMISE),
   /** Every wait ends, provided that the member is active and holders close the lock. */
   EVERY_WAITER_IS_SERVED(Kind.PROMISE),
 

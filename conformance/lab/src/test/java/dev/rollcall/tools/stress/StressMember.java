@@ -74,7 +74,7 @@ final class StressMember {
     MemberSettings settings = MemberSettings.of(config).withDrainTimeout(cluster.shape().drainTimeout())
         .withRejoinDelay(cluster.shape().rejoinDelay()).withForgetAfter(FORGET_AFTER);
     ClusterMember.Builder builder = code.addTo(ClusterMember.builder(StressCluster.KEYS.cluster(), node, link))
-        .config(config).settings(settings).clock(clock).wallClock(clock).warmUp(false);
+        .config(config).settings(settings).clock(clock).wallClock(clock).warmUp(false).leaveOnClose(Duration.ZERO);
     return switch (style) {
       case LISTENER -> builder.actorListener(application);
       case LISTENER_ON_EXECUTOR -> builder.actorListener(application).actorExecutor(code::execute);

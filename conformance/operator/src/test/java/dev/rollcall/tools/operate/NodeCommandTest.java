@@ -195,7 +195,8 @@ class NodeCommandTest {
 
   @Test
   void a_node_waits_and_then_takes_over_the_id_of_a_dead_process() throws Exception {
-    ClusterMember dead = ClusterMember.builder("orders", N1, shared).config(CONFIG).address("old:1").start();
+    ClusterMember dead = ClusterMember.builder("orders", N1, shared).config(CONFIG).address("old:1")
+        .leaveOnClose(Duration.ZERO).start();
     dead.join().join();
     dead.close();
     CompletableFuture<CommandRun> run = start("");

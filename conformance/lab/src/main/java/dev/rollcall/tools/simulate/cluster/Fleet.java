@@ -67,6 +67,7 @@ public final class Fleet {
   private Optional<MemberTransactions> transactionRules = Optional.empty();
   private Latency latency = Latency.NONE;
   private boolean hostsActorsEverywhere;
+  private boolean keepsDefaultClose;
   private boolean tracksWatches;
 
   /** Returns an empty embedded store. Its clock is frozen, so transactions never expire. */
@@ -206,6 +207,15 @@ public final class Fleet {
 
   boolean hostsActorsEverywhere() {
     return hostsActorsEverywhere;
+  }
+
+  /** Lets processes started from now on leave when they are closed. Otherwise they close without leaving. */
+  public void keepDefaultClose() {
+    keepsDefaultClose = true;
+  }
+
+  boolean keepsDefaultClose() {
+    return keepsDefaultClose;
   }
 
   public Optional<FleetApplications> applications() {

@@ -84,7 +84,7 @@ public enum ScheduledAction {
   DRIFT_CLOCK(0.5, Argument.DRIFT),
   /** Sets the machine's wall clock forward or back. */
   STEP_CLOCK(0, Argument.OFFSET),
-  /** Calls {@code close()}. The process exits when the call returns. */
+  /** Closes the member without leaving. The process exits when the call returns. */
   NODE_CLOSE(0),
   /** Asks the member to join again. */
   NODE_JOIN(0),

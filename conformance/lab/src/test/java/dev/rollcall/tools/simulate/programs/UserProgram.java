@@ -202,7 +202,8 @@ public abstract class UserProgram implements Callable<String> {
       ExecutorService pool = Executors.newSingleThreadExecutor();
       CompletableFuture<Void> attached = new CompletableFuture<>();
       pool.execute(attached::join);
-      try (ClusterMember member = ClusterMember.builder("orders", NodeId.of("n0"), link).workers(pool).start()) {
+      try (ClusterMember member =
+          ClusterMember.builder("orders", NodeId.of("n0"), link).workers(pool).leaveOnClose(Duration.ZERO).start()) {
         CompletableFuture<String> result = member.actors().locate(SHARD).thenApply(found -> {
           link.hang();
           return waitBriefly(member.actors().locate(SHARD));
@@ -291,7 +292,8 @@ public abstract class UserProgram implements Callable<String> {
 
   final ClusterMember join(UnaryOperator<ClusterMember.Builder> application) throws Exception {
     NodeId node = NodeId.of("n" + members.size());
-    ClusterMember member = application.apply(ClusterMember.builder("orders", node, store)).start();
+    ClusterMember member =
+        application.apply(ClusterMember.builder("orders", node, store).leaveOnClose(Duration.ZERO)).start();
     members.add(member);
     member.join().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     return member;
