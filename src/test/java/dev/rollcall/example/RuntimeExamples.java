@@ -27,7 +27,8 @@ final class RuntimeExamples {
     ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store)
         .address("10.0.0.1:7000").listener(listener).start();
     member.join().join(); // The view now contains this node.
-    member.close(); // The node has now resigned, drained and left.
+    member.leave().join(); // The node has now resigned, drained and left.
+    member.close();
   }
 
   static void activate(ClusterMember member) {
