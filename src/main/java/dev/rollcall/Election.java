@@ -60,7 +60,7 @@ public interface Election {
    * Gives up leadership, if this member has it, and withdraws its candidacy. {@link #isLeader} is false when this
    * method returns. Another member is elected only after all listeners have returned from {@link ElectionListener#lost}
    * and all jobs and services have ended, or after {@code drainTimeout}. Jobs and services are unregistered; listeners
-   * remain registered.
+   * remain registered until they are {@linkplain #removeListener removed}.
    *
    * @return a future that completes when this member is no longer the leader. Waiting for it in a listener or job of
    *     this election throws {@link IllegalStateException}
@@ -82,6 +82,15 @@ public interface Election {
    * leader, {@link ElectionListener#gained} is invoked first. Registering a listener does not start a campaign.
    */
   void listen(ElectionListener listener);
+
+  /**
+   * Undoes one call of {@link #listen}, or does nothing if the listener is not registered. Returns at once: the removal
+   * takes effect after the callbacks that are already queued. A listener that has had {@link ElectionListener#gained}
+   * for the current term first gets {@link ElectionListener#lost}. The member does not resign.
+   *
+   * <p>The member keeps an election in memory for as long as it has a listener or is a candidate.
+   */
+  void removeListener(ElectionListener listener);
 
   /**
    * Campaigns in this election and runs the job on a dedicated thread whenever this member is the leader. The thread is

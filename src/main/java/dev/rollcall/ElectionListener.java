@@ -8,7 +8,8 @@ package dev.rollcall;
 public interface ElectionListener {
 
   /**
-   * Invoked when this member becomes the leader.
+   * Invoked when this member becomes the leader. If this method throws, the member gives up leadership, invokes
+   * {@link #lost}, and re-enters the election after one lease duration.
    *
    * @param term the new term, higher than that of any earlier leader, including this member
    */
@@ -18,6 +19,8 @@ public interface ElectionListener {
    * Invoked when this member's term has ended, after its jobs have been interrupted. All work for the term must end
    * before this method returns. If the member resigns or leaves, it waits up to {@code drainTimeout} for this callback
    * before a successor can be elected. If its lease has expired, other members do not wait.
+   *
+   * <p>Also invoked when this listener is {@linkplain Election#removeListener removed} during a term, which continues.
    */
   default void lost(long term) {}
 }

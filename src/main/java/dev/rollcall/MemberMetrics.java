@@ -62,7 +62,10 @@ public interface MemberMetrics {
   /** Invoked when the member becomes the leader of an election, on any of the member's threads. */
   default void elected(String election) {}
 
-  /** Invoked when the member gives up a term because a job or the start of a service threw, on any of its threads. */
+  /**
+   * Invoked when the member gives up a term because a job, the start of a service or {@link ElectionListener#gained}
+   * threw, on any of its threads.
+   */
   default void jobFailed(String election) {}
 
   /**

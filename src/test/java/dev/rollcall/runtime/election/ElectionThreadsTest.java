@@ -195,8 +195,11 @@ class ElectionThreadsTest {
 
   private Election useOnce() throws Exception {
     Election once = member(0).election("once");
+    ElectionListener listener = new ElectionListener() {};
+    once.listen(listener);
     once.campaign().get(1, TimeUnit.MINUTES);
     once.resign().get(1, TimeUnit.MINUTES);
+    once.removeListener(listener);
     return once;
   }
 

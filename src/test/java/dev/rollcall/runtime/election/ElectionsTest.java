@@ -230,7 +230,7 @@ class ElectionsTest {
   }
 
   @Test
-  void an_election_listener_that_throws_affects_neither_leadership_nor_other_listeners() {
+  void an_election_listener_that_throws_does_not_keep_callbacks_from_other_listeners() {
     ManualMember n1 = joined(1)[0];
     reports(n1).listen(new ElectionListener() {
       @Override
@@ -246,8 +246,7 @@ class ElectionsTest {
     reports(n1).listen(listener("n1", events));
     reports(n1).campaign();
     n1.advance(SOON);
-    assertThat(reports(n1).isLeader()).isTrue();
-    reports(n1).resign();
+    assertThat(reports(n1).isLeader()).isFalse();
     assertThat(events).containsExactly("n1 gained 1", "n1 lost 1");
   }
 
@@ -294,6 +293,81 @@ class ElectionsTest {
     n1.advance(LEASE.multipliedBy(2));
     assertThat(reports(n1).isLeader()).isTrue();
     assertThat(n1.driver().health().complaints()).isEmpty();
+  }
+
+  @Test
+  void a_leader_whose_listener_throws_in_gained_gives_up_the_term_and_campaigns_again_after_a_lease() {
+    ManualMember n1 = joined(1)[0];
+    reports(n1).listen(listener("n1", events));
+    reports(n1).listen(new ElectionListener() {
+      @Override
+      public void gained(long term) {
+        if (term == 1) {
+          throw new IllegalStateException("no printer");
+        }
+      }
+    });
+    reports(n1).campaign();
+
+    ManualMember.advanceInSteps(STEP, LEASE.dividedBy(2), n1);
+    assertThat(events).containsExactly("n1 gained 1", "n1 lost 1");
+    assertThat(n1.driver().health().complaints()).containsExactly(new Complaint(Complaint.Code.JOB_FAILED,
+        "the listener of election reports threw, so this member gave up leadership: "
+            + "java.lang.IllegalStateException: no printer"));
+
+    ManualMember.advanceInSteps(STEP, LEASE, n1);
+    assertThat(events).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
+  }
+
+  @Test
+  void a_listener_that_is_removed_during_a_term_gets_lost_once_and_the_member_still_leads() {
+    ManualMember n1 = campaigning(1)[0];
+    ElectionListener removed = listener("removed", events);
+    reports(n1).listen(removed);
+
+    reports(n1).removeListener(removed);
+    reports(n1).removeListener(removed);
+    n1.advance(SOON);
+    assertThat(reports(n1).isLeader()).isTrue();
+    reports(n1).resign();
+    reports(n1).campaign();
+    ManualMember.advanceInSteps(STEP, SOON, n1);
+
+    assertThat(events).containsExactly("n1 gained 1", "removed gained 1", "removed lost 1", "n1 lost 1", "n1 gained 2");
+  }
+
+  @Test
+  void a_listener_that_is_removed_before_a_term_gets_no_callback() {
+    ManualMember n1 = joined(1)[0];
+    ElectionListener removed = listener("removed", events);
+    reports(n1).listen(removed);
+
+    reports(n1).removeListener(removed);
+    reports(n1).campaign();
+    n1.advance(SOON);
+
+    assertThat(reports(n1).isLeader()).isTrue();
+    assertThat(events).isEmpty();
+  }
+
+  @Test
+  void a_listener_that_removes_itself_in_gained_gets_lost_after_that_callback_has_returned() {
+    ManualMember n1 = campaigning(1)[0];
+
+    reports(n1).listen(new ElectionListener() {
+      @Override
+      public void gained(long term) {
+        reports(n1).removeListener(this);
+        events.add("gained returns");
+      }
+
+      @Override
+      public void lost(long term) {
+        events.add("lost");
+      }
+    });
+
+    assertThat(events).containsExactly("n1 gained 1", "gained returns", "lost");
   }
 
   @Test
