@@ -75,8 +75,8 @@ WorkResumes == Runs ~> (work = "running" \/ ~Runs)
 FuturesComplete == Calms => <>[](request = "none")
 
 -----------------------------------------------------------------------------
-(* Not proved: TLC checks small instances.  With a factory, it checks these *)
-(* properties and WorkResumes only without DrainTimeout and Close.          *)
+(* Not proved: TLC checks small instances.  It checks WorkResumes, and these *)
+(* properties with a factory, only without DrainTimeout and Close.           *)
 
 THEOREM MaxEpoch \in Nat /\ ~HasFactory /\ LiveSpec =>
   /\ TransactionsAreProtocolSteps

@@ -15,8 +15,9 @@
 (***************************************************************************)
 EXTENDS Naturals
 
-(* Three policies.  When the lease expires, an election loses its work and its claim, an *)
-(* actor keeps both, and an actor of a factory keeps its claim but stops its work.       *)
+(* When the lease expires, an election loses its work and its claim, and an actor stops   *)
+(* its work but keeps its claim.  An actor has a listener or a factory.  Only a factory's *)
+(* worker can fail while it runs (Die), and none opens during a leave (StartsAnyway).     *)
 CONSTANTS IsElection, HasFactory
 
 ASSUME IsElection \in BOOLEAN /\ HasFactory \in BOOLEAN /\ ~(IsElection /\ HasFactory)
@@ -125,7 +126,7 @@ Arrive ==
   /\ ending' = IF IsElection /\ wish # "acquire" THEN "vacate" ELSE "none"
   /\ UNCHANGED <<situation, doubt, held, asking, working>>
 
-(* Rebalancing moves an actor that was not activated here, or a leader's job has thrown. *)
+(* Rebalancing moves an actor that was not activated here, or a leader's job or listener has thrown. *)
 Yield ==
   /\ MayWork
   /\ IsElection \/ wish = "none"
@@ -217,10 +218,10 @@ Skip ==
   /\ work' = "idle" /\ Ends("abandon")
   /\ UNCHANGED <<situation, claim, txn, doubt, held, asking, told, overdue>>
 
-(* A start callback is not interrupted.  If the lease expired during it, a factory's work stops now. *)
+(* A start callback is not interrupted.  If the lease expired during it, an actor's work stops now. *)
 Return ==
   /\ work \in {"starting", "stopping"}
-  /\ work' = IF work = "stopping" THEN "idle" ELSE IF HasFactory /\ ~lease THEN "stopping" ELSE "running"
+  /\ work' = IF work = "stopping" THEN "idle" ELSE IF IsActor /\ ~lease THEN "stopping" ELSE "running"
   /\ told' = IF work = "starting" THEN told ELSE 0
   /\ UNCHANGED <<situation, claiming, asking, overdue>>
 
@@ -328,13 +329,13 @@ CallbackTimeout ==
 -----------------------------------------------------------------------------
 (* The member's lease and lifecycle. *)
 
-(* Another member may have won the election meanwhile, so this term has ended.  A factory's *)
-(* work stops in this very step, so no renewal can come between; Schedule starts it again.  *)
+(* Another member may have won the election meanwhile, so this term has ended.  An actor's *)
+(* work stops in this very step, so no renewal can come between; Schedule starts it again. *)
 Lapse ==
   /\ lease
   /\ lease' = FALSE
   /\ IF IsElection THEN Ends("vacate") ELSE UNCHANGED ending
-  /\ work' = IF HasFactory /\ work = "running" THEN "stopping" ELSE work
+  /\ work' = IF IsActor /\ work = "running" THEN "stopping" ELSE work
   /\ UNCHANGED <<phase, claim, txn, doubt, held, asking, told, overdue>>
 
 Renew ==

@@ -32,24 +32,25 @@ StartsOnlyUnderLease == [][Starts => lease /\ Placed(told')]_vars
 (* returns, the next callback is the stop callback for the same epoch.              *)
 CallbacksAlternate ==
   [][/\ Starts => ~Works /\ ~overdue
-     /\ work = "starting" => work' \in {"starting", "running", "idle"} \/ (HasFactory /\ ~lease /\ work' = "stopping")
+     /\ work = "starting" => work' \in {"starting", "running", "idle"} \/ (IsActor /\ ~lease /\ work' = "stopping")
      /\ work = "running" => work' \in {"running", "stopping"}
      /\ work = "stopping" => work' \in {"stopping", "idle"}
      /\ ~Works /\ Works' => Starts
      /\ Works /\ Works' => told' = told]_vars
 
-(* Each start callback has a higher epoch than the previous one.  A factory may reopen *)
-(* a worker in the same epoch.                                                         *)
-EpochsRise == [][Starts => told' > started \/ (HasFactory /\ told' = started)]_vars
+(* Each start callback has a higher epoch than the previous one.  An actor may start   *)
+(* again in the same epoch, unless it was abandoned.  By StopsOnlyForCause, that takes *)
+(* a lease expiry.                                                                     *)
+EpochsRise == [][Starts => told' > started \/ (IsActor /\ told' = started /\ ending # "abandon")]_vars
 
-(* Without a lease, the worker of an actor with a factory (`HasFactory`) is stopping or *)
-(* stopped, unless its start callback has not returned yet.                             *)
-StopsWithLease == HasFactory /\ work = "running" => lease
+(* Without a lease, an actor is stopping or stopped, unless its start callback has not *)
+(* returned yet.                                                                       *)
+StopsWithLease == IsActor /\ work = "running" => lease
 
-(* While the member's claim on the actor lasts, such a worker is stopped only because *)
-(* the lease expired.                                                                 *)
+(* While the member's claim on an actor lasts, the actor is stopped only because the *)
+(* lease expired.                                                                    *)
 StopsOnlyForCause ==
-  [][HasFactory /\ MayWork' /\ work \in {"starting", "running"} /\ work' \in {"stopping", "idle"}
+  [][IsActor /\ MayWork' /\ work \in {"starting", "running"} /\ work' \in {"stopping", "idle"}
        => work' = "stopping" /\ ~lease']_vars
 
 Decides(answer) == IsOpen /\ request' = answer
@@ -121,13 +122,14 @@ ClaimIsConsistent ==
                    /\ wish \in {"none", "acquire"} /\ request # "sent"
 
 (* Auxiliary: work that has ended never begins again under the same claim, unless it is *)
-(* a factory's.                                                                         *)
+(* an actor's.                                                                          *)
 WorkFollowsClaim ==
   /\ told = (IF Works THEN started ELSE 0)
   /\ Works /\ ~excused => lease /\ (claim = "held" \/ (IsActor /\ phase = "closed"))
-  /\ work = "stopping" => ~MayWork \/ HasFactory
+  /\ work = "stopping" => ~MayWork \/ IsActor
+  /\ claim = "held" /\ work = "scheduled" => ending # "abandon"
   /\ HasEpoch => started <= held /\ held <= epoch
-  /\ claim = "held" /\ ~Works /\ started = held => (ending # "none" /\ work = "idle") \/ HasFactory
+  /\ claim = "held" /\ ~Works /\ started = held => (ending # "none" /\ work = "idle") \/ IsActor
 
 (* The name may have passed to another member. *)
 MayBeLost == failed \/ (IsElection /\ ending # "none")

@@ -54,8 +54,8 @@ LeaderStopsBeforeItResigns == Decides("granted") /\ started = 1 /\ lease /\ host
 \* A leader's lease expires and is renewed.  It stops, and leads again only in the next term.
 LateLeaderBeginsNextTerm == Starts /\ started = 1
 
-\* The lease expires and is renewed.  A factory's worker is closed, and opened again in the same epoch.
-WorkerReopensInItsEpoch == Starts /\ told' = started
+\* The lease expires and is renewed.  An actor stops, and starts again in the same epoch.
+ActorRestartsInItsEpoch == Starts /\ told' = started
 
 \* A running worker fails. The member decides to release its actor, so that the primary can move it.
 FailedWorkerIsAbandoned == Die

@@ -8,23 +8,26 @@ package dev.rollcall;
  * run concurrently.
  *
  * <p>A callback is a notification and may be stale by the time it runs. Use {@link Actors#runs} to check whether the
- * actor may act now, and {@link Actors#fence} to protect its writes. An expired lease does not by itself cause a call
- * of {@link #deactivated}, so suspend the actors' work in {@link MembershipListener#leaseLost}, or use an
- * {@link ActorFactory} instead.
+ * actor may act now, and {@link Actors#fence} to protect its writes.
+ *
+ * <p>When the lease expires, the member deactivates its actors. If it regains the lease and still hosts an actor, it
+ * activates that actor again, in the same epoch.
  */
 public interface ActorListener {
   /** A listener that ignores all events. */
   ActorListener SILENT = new ActorListener() {};
 
   /**
-   * Invoked when the actor starts on this member, because it was activated, placed or moved here. The start is
-   * decided only while the lease is valid, and the callback may then wait up to 50 ms for the log and the metrics.
-   * After {@link MembershipListener#leaseLost}, it is deferred until the lease is regained.
+   * Invoked when the actor starts on this member, because it was activated, placed or moved here, or because the
+   * lease was regained. The start is decided only while the lease is valid, and the callback may then wait up to 50 ms
+   * for the log and the metrics. After a lease expiry, an actor that stays here starts only once
+   * {@link MembershipListener#leaseRegained} has returned.
    *
    * <p>If this method throws, the actor does not run on this member and {@link #deactivated} is not invoked. The
    * primary then moves the actor to another member, or this member retries later.
    *
-   * @param epoch the epoch of this activation, higher than that of any earlier activation of the actor
+   * @param epoch the actor's epoch. It is higher than in any earlier activation, except that a restart after a lease
+   *     expiry repeats it
    */
   default void activated(ActorId actor, long epoch) {}
 

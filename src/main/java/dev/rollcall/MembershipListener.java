@@ -86,7 +86,7 @@ public interface MembershipListener {
    * callbacks. If only the wall clock shows the expiry, as after a suspension, the report can be up to a lease late.
    *
    * <p>If a log appender or a meter blocks the member's thread, the member can neither renew its lease nor leave. It
-   * still invokes this callback, interrupts jobs and closes workers.
+   * still invokes this callback, interrupts jobs and stops actors.
    */
   default void leaseLost() {}
 

@@ -18,8 +18,8 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>Start only when the claim is held and the lease is valid.
- *   <li>Stop as soon as the claim must be given up. An election's claim ends with the lease. An actor's worker also
- *       stops then, but keeps its claim, so the first rule restarts it.
+ *   <li>Stop as soon as the claim must be given up. An election's claim ends with the lease. An actor also stops
+ *       then, but keeps its claim, so the first rule restarts it.
  *   <li>Release only when the work is idle, or after the drain timeout.
  * </ol>
  *

@@ -7,13 +7,13 @@ package dev.rollcall.runtime.ownership;
  * @param lease whether the member's lease is valid
  */
 public record MemberStatus(Kind kind, Phase phase, boolean lease) {
-  /** The kinds of things that a member can own. They differ in what happens when the lease expires. */
+  /** The kinds of things that a member can own. */
   public enum Kind {
-    /** A plain actor. When the lease expires, the member keeps the actor and does not invoke its stop callback. */
+    /** An actor with a listener. When the lease expires, its work stops, but the member keeps the claim. */
     ACTOR,
     /**
-     * An actor whose instance comes from the application's factory. The instance is closed when the lease expires, and
-     * a new one is created later. TLA+: {@code HasFactory}.
+     * An actor whose worker comes from the application's factory. It is like {@link #ACTOR}, except that a worker can
+     * fail while it runs, and none opens during a leave. TLA+: {@code HasFactory}.
      */
     FACTORY_ACTOR,
     /**

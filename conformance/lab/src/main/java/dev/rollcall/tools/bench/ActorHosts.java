@@ -154,7 +154,7 @@ final class ActorHosts implements AutoCloseable {
     return new Measured((System.nanoTime() - began) / 1e9, counts, failedStarts.sum(), downtime);
   }
 
-  /** A member counts an actor before its listener is invoked, and a listener keeps it after the lease has expired. */
+  /** A member counts an actor before its listener starts it, and stops counting it before its listener stops it. */
   private int running() {
     return members.values().stream()
         .mapToInt(member -> Math.min(member.actors().count(), Objects.requireNonNull(started.get(member.node())).get()))

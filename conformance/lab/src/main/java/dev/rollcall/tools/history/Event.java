@@ -239,6 +239,8 @@ public sealed interface Event {
     HOSTS_NO_ACTORS,
     /** The application runs its actors as workers created by an actor factory, not through listener callbacks. */
     HAS_FACTORY,
+    /** The member is of the previous release, which does not stop a listener's actors when the lease expires. */
+    RUNS_PREVIOUS_RELEASE,
     LEASE_VALID,
     /** The lease has expired according to the member's clock. */
     LEASE_EXPIRED,

@@ -22,7 +22,7 @@ final class FenceSampler {
 
   private final Store store;
   private final Map<Name, Writer> writers = new ConcurrentHashMap<>();
-  private final Writer primary = new Writer(true);
+  private final Writer primary = new Writer();
 
   private record Handover(boolean isStale, boolean formerWrites) {}
 
@@ -30,15 +30,19 @@ final class FenceSampler {
     this.store = store;
   }
 
-  /** Tries the fences of a work that starts and of its predecessor. Returns empty if it succeeds no other work. */
-  Optional<Event> started(Source source, Name name, Fence fence) {
-    return writers.computeIfAbsent(name, any -> new Writer(name.isElection())).succeed(fence)
+  /**
+   * Tries the fences of a work that starts and of its predecessor. Returns empty if it succeeds no other work.
+   *
+   * @param isOfWorker whether a factory has received the fence. All other work of one term or epoch shares a fence
+   */
+  Optional<Event> started(Source source, Name name, Fence fence, boolean isOfWorker) {
+    return writers.computeIfAbsent(name, any -> new Writer()).succeed(fence, isOfWorker)
         .map(tried -> new Event.FencesTried(source, name, fence.token(), tried.isStale, tried.formerWrites));
   }
 
   /** Returns whether the fence is that of a new primary, whose predecessor still commits a fenced write. */
   boolean formerPrimaryWrites(Fence current) {
-    return primary.succeed(current).filter(Handover::formerWrites).isPresent();
+    return primary.succeed(current, false).filter(Handover::formerWrites).isPresent();
   }
 
   /** Begins each write again while its fence passes, because the store would reject an old transaction anyway. */
@@ -53,19 +57,14 @@ final class FenceSampler {
   }
 
   private final class Writer {
-    private final boolean hasTerms;
     /** Null until the first work has started. */
     private Fence fence;
     private Optional<Transaction> checked = Optional.empty();
     private boolean isStale;
 
-    Writer(boolean hasTerms) {
-      this.hasTerms = hasTerms;
-    }
-
-    synchronized Optional<Handover> succeed(Fence next) {
-      // All work of one term shares a fence. On real threads, a start can also be overtaken by its successor's.
-      if (fence != null && (next.token() < fence.token() || (next.token() == fence.token() && hasTerms))) {
+    synchronized Optional<Handover> succeed(Fence next, boolean isOfWorker) {
+      // On real threads, a start can also be overtaken by its successor's.
+      if (fence != null && (next.token() < fence.token() || (next.token() == fence.token() && !isOfWorker))) {
         return Optional.empty();
       }
       boolean formerWrites = fence != null && (commits(checked) || commits(begin()));

@@ -66,13 +66,13 @@ public enum Guarantee {
   STARTS_ONLY_UNDER_LEASE(Kind.PROMISE),
   /** Start and stop callbacks alternate, one at a time for each name. No stop follows an actor's failed start. */
   CALLBACKS_ALTERNATE(Kind.PROMISE),
-  /** No start callback repeats an epoch or term, except when a factory reopens a worker after a lease expiry. */
+  /** No start callback repeats an epoch or term, except when an actor starts again after a lease expiry. */
   EPOCHS_RISE(Kind.PROMISE),
-  /** Workers close when the lease expires. One that is opening closes afterwards, unless the lease is back. */
+  /** Actors stop when the lease expires. One that is starting stops afterwards, unless the lease is back. */
   STOPS_WITH_LEASE(Kind.PROMISE),
-  /** Workers reopen when the lease is regained, if the actor is still placed on the member. */
+  /** Actors start again when the lease is regained, if they are still placed on the member. */
   WORK_RESUMES(Kind.PROMISE),
-  /** While an actor stays, only a lease expiry closes its worker. */
+  /** While an actor stays, only a lease expiry stops it. */
   STOPS_ONLY_FOR_CAUSE(Kind.PROMISE),
   /** Once a worker's successor has opened, no write under the fence that its factory received commits. */
   CLOSED_WORKERS_ARE_FENCED(Kind.PROMISE),
@@ -133,7 +133,10 @@ public enum Guarantee {
    * or the application could resume an actor whose {@code deactivated} is still queued.
    */
   LEASE_EVENTS_KEEP_ORDER(Kind.PROMISE),
-  /** {@code running()} omits an actor whose start an expiry has deferred, so a listener does not start it twice. */
+  /**
+   * After an expiry, {@code activated} follows the return of {@code leaseRegained}, and {@code running()} omits the
+   * actor until then. So a listener that resumes the running actors starts none twice.
+   */
   ONLY_STARTED_ACTORS_RESUME(Kind.PROMISE),
   /** Without an actor executor, every {@code deactivated} precedes the node's {@code left}, however late. */
   STOPS_PRECEDE_LEFT(Kind.PROMISE),

@@ -190,8 +190,8 @@ public final class History {
         .orElse(false);
   }
 
-  void tryFences(Event.Source source, Name name, Fence fence) {
-    fences.started(source, name, fence).ifPresent(this::record);
+  void tryFences(Event.Source source, Name name, Fence fence, boolean isOfWorker) {
+    fences.started(source, name, fence, isOfWorker).ifPresent(this::record);
   }
 
   /** Opens a write under the fence of a primary. If its term is new, tries to commit the previous primary's write. */

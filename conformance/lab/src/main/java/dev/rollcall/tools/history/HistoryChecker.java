@@ -38,10 +38,7 @@ public final class HistoryChecker {
   private final Map<Name, PlacementRecord> stored = new LinkedHashMap<>();
   private final Map<Worker, Work> works = new LinkedHashMap<>();
   private final List<Worker> subscribers = new ArrayList<>();
-  /**
-   * The workers that must close because their member's lease expired, but have not begun to. Includes only workers from
-   * an actor factory.
-   */
+  /** The actors that must stop because their member's lease expired, but have not begun to. */
   private final Set<Worker> expired = new LinkedHashSet<>();
   private final Set<Worker> failed = new LinkedHashSet<>();
   private final Set<Event.StartGivenUp> givenUp = new HashSet<>();
@@ -74,6 +71,7 @@ public final class HistoryChecker {
     boolean isObserver;
     boolean hostsActors = true;
     boolean hasFactory;
+    boolean runsPreviousRelease;
     boolean hasLease;
     /**
      * The index of the latest event at which the lease may have been invalid. Meaningful only while the lease is valid.
@@ -105,6 +103,10 @@ public final class HistoryChecker {
 
     boolean usesFactory(Name name) {
       return hasFactory && !name.isElection();
+    }
+
+    boolean stopsWithLease(Name name) {
+      return !name.isElection() && (hasFactory || !runsPreviousRelease);
     }
 
     boolean isActive() {
@@ -164,6 +166,7 @@ public final class HistoryChecker {
       case OBSERVES -> member.isObserver = true;
       case HOSTS_NO_ACTORS -> member.hostsActors = false;
       case HAS_FACTORY -> member.hasFactory = true;
+      case RUNS_PREVIOUS_RELEASE -> member.runsPreviousRelease = true;
       case LEASE_VALID -> {
         member.hasLease = true;
         member.leaselessAt = position;
@@ -220,7 +223,7 @@ public final class HistoryChecker {
     // LEASE_BROKEN does not prove that the lease expired, but a subsequent leaseLost callback does.
     if (event.fact() == Fact.LEASE_EXPIRED || (event.fact() == Fact.LEASE_LOST && !member.hasLease)) {
       works.forEach((worker, work) -> {
-        if (worker.source.equals(event.source()) && member.usesFactory(worker.name) && work.stage == Stage.STARTED) {
+        if (worker.source.equals(event.source()) && member.stopsWithLease(worker.name) && work.stage == Stage.STARTED) {
           expired.add(worker);
         }
       });
@@ -383,7 +386,7 @@ public final class HistoryChecker {
         () -> worker.source + " has lost " + worker.name + " in epoch " + work.epoch
             + ", but has not stopped it"));
     expired.forEach(worker -> atRest.require(false, Guarantee.STOPS_WITH_LEASE,
-        () -> "the lease of " + worker.source + " expired, but its worker of " + worker.name + " stayed open"));
+        () -> "the lease of " + worker.source + " expired, but " + worker.name + " kept running"));
     failed.forEach(worker -> atRest.require(false, Guarantee.FAILED_WORKERS_CLOSE,
         () -> "the worker of " + worker.name + " at " + worker.source + " failed, but stayed open"));
     stored.forEach((name, placement) -> {

@@ -79,7 +79,7 @@ final class StartChecker {
     Member member = history.member(source);
     long epoch = start.epoch();
     Start before = latestStarts.put(new Worker(source, start.name(), start.worker()), new Start(epoch, position));
-    boolean repeats = before != null && member.usesFactory(start.name()) && before.epoch == epoch;
+    boolean repeats = before != null && member.stopsWithLease(start.name()) && before.epoch == epoch;
     boolean reopens = repeats && !member.hasLeaseSince(before.position);
     if (repeats && !reopens && !source.isExact()) {
       unexplainedReopens.putIfAbsent(source, start);

@@ -68,8 +68,7 @@ class HistoryCheckerTest extends HistoryFixture {
   }
 
   @Test
-  void an_actor_factory_may_restart_a_worker_in_the_same_epoch_after_a_lease_expiry() {
-    happens(Fact.HAS_FACTORY);
+  void an_actor_may_restart_in_the_same_epoch_after_a_lease_expiry() {
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST);
     callbacks(N1, 1, Stage.STOPS, Stage.STOPPED);
@@ -79,24 +78,24 @@ class HistoryCheckerTest extends HistoryFixture {
   }
 
   @Test
-  void restarting_an_actor_worker_in_the_same_epoch_without_a_lease_expiry_is_a_violation() {
-    happens(Fact.HAS_FACTORY);
+  void restarting_an_actor_in_the_same_epoch_without_a_lease_expiry_is_a_violation() {
     start(N1);
     callbacks(N1, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS);
     violatesAtOnce(Guarantee.EPOCHS_RISE);
   }
 
   @Test
-  void restarting_a_listener_based_actor_in_the_same_epoch_is_a_violation_even_after_a_lease_expiry() {
+  void the_previous_release_may_keep_an_actor_running_after_a_lease_expiry_only_with_a_listener() {
+    happens(Fact.RUNS_PREVIOUS_RELEASE);
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
-    callbacks(N1, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS);
-    violatesAtOnce(Guarantee.EPOCHS_RISE);
+    violatesAtRest();
+    happens(Fact.HAS_FACTORY, Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
+    violatesAtRest(Guarantee.STOPS_WITH_LEASE);
   }
 
   @Test
-  void an_actor_worker_that_keeps_running_after_a_lease_expiry_is_a_violation() {
-    happens(Fact.HAS_FACTORY);
+  void an_actor_that_keeps_running_after_a_lease_expiry_is_a_violation() {
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
     violatesAtRest(Guarantee.STOPS_WITH_LEASE);

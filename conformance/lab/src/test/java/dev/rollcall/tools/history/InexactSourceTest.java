@@ -23,9 +23,8 @@ class InexactSourceTest extends HistoryFixture {
   }
 
   @Test
-  void a_worker_may_reopen_after_an_expiry_that_no_sample_saw_only_if_lease_lost_follows() {
+  void an_actor_may_restart_after_an_expiry_that_no_sample_saw_only_if_lease_lost_follows() {
     Source source = member(false);
-    checker.accept(new Event.Happened(source, Fact.HAS_FACTORY));
     start(source);
     callbacks(source, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS, Stage.STARTED);
     violatesAtRest(Guarantee.EPOCHS_RISE);

@@ -106,7 +106,7 @@ final class StepContract {
     if (before.mayWork() && state.take(DRAIN_TIMEOUT, 0).isPresent()) {
       effects.add(Effect.DRAIN);
     }
-    boolean stopsWithLease = state.status().kind() == MemberStatus.Kind.FACTORY_ACTOR && !state.status().lease()
+    boolean stopsWithLease = state.status().kind() != MemberStatus.Kind.ELECTION && !state.status().lease()
         && ((transition == OwnershipAction.LAPSE && before.work() == Entry.Work.RUNNING)
             || (transition == OwnershipAction.RETURN && before.work() == Entry.Work.STARTING));
     if (transition == SCHEDULE || transition == STOP || stopsWithLease) {

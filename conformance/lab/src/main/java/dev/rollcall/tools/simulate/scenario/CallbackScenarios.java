@@ -39,8 +39,7 @@ final class CallbackScenarios extends Script {
   @Checks({CALLBACKS_ALTERNATE, NOTHING_LEFT_BEHIND})
   void a_start_that_throws_is_repeated_without_a_stop() {
     ScriptedMember n1 = member(oneOf(LISTENER, PARALLEL_LISTENER, WORKER, JOB, SERVICE));
-    // A listener's actor does not start again after an expiry.
-    int earlierStarts = n1.kind() == LISTENER || n1.kind() == PARALLEL_LISTENER ? 0 : oneOf(0, 1);
+    int earlierStarts = oneOf(0, 1);
     if (earlierStarts == 0) {
       n1.throwIn("start x");
       n1.request("x");
@@ -95,12 +94,63 @@ final class CallbackScenarios extends Script {
 
     n1.unblockAll();
     n1.heal();
-    await(n1.saw("resumes [other1]", "start x"));
+    await(n1.saw("resumes []", "start x"));
+  }
 
+  @Checks(ONLY_STARTED_ACTORS_RESUME)
+  void an_actor_starts_again_only_after_lease_regained_has_returned() {
+    ScriptedMember n1 = member(oneOf(LISTENER, PARALLEL_LISTENER));
+    n1.take("x");
+    String slow = oneOf("leaseLost", "leaseRegained", "stop x");
+    n1.block(slow);
     n1.on("leaseRegained", () -> n1.callback("resumes " + n1.api().actors().running().keySet()));
     n1.cut();
     expireAndRegain(n1);
-    expect(n1.saw("resumes [other1, x]"));
+
+    keep(n1.saw(1, "start x"), SOON);
+    n1.unblock(slow);
+    await(n1.saw("resumes []", "start x").and(n1.saw(2, "start x")));
+    expect(n1.saw(1, "stop x"));
+  }
+
+  @Checks(ONLY_STARTED_ACTORS_RESUME)
+  void an_actor_that_is_activated_before_lease_regained_has_returned_is_not_resumed() {
+    ScriptedMember n1 = member(oneOf(LISTENER, PARALLEL_LISTENER));
+    n1.block("leaseRegained");
+    n1.on("leaseRegained", () -> n1.callback("resumes " + n1.api().actors().running().keySet()));
+    n1.cut();
+    expireAndRegain(n1);
+
+    await(n1.activate("x").succeeds());
+    pass(MOMENT);
+    n1.unblockAll();
+    await(n1.saw("resumes []", "start x"));
+  }
+
+  @Checks(FUTURES_COMPLETE)
+  void a_blocked_lease_event_does_not_delay_the_release_of_an_actor_with_an_executor() {
+    ScriptedMember n1 = member(PARALLEL_LISTENER);
+    n1.take("x");
+    n1.block(oneOf("leaseLost", "leaseRegained"));
+    n1.cut();
+    expireAndRegain(n1);
+
+    await(n1.deactivate("x").succeeds());
+  }
+
+  @Checks(NOTHING_LEFT_BEHIND)
+  void a_leader_whose_listener_throws_gives_up_the_term() {
+    ScriptedMember n1 = member(LEADER);
+    ScriptedMember n2 = member(LEADER);
+    n1.block("start x");
+    n1.throwIn("start x");
+    n1.take("x");
+    n2.request("x");
+
+    n1.unblock("start x");
+    await(n1.saw("stop x").and(n2.works("x")));
+    n2.resign("x");
+    await(n1.saw(2, "start x"), RECOVERY);
   }
 
   @Checks(STOPS_PRECEDE_LEFT)

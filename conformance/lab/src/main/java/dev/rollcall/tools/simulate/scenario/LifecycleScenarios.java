@@ -37,7 +37,9 @@ final class LifecycleScenarios extends Script {
     either(n1::cut, n1::pause);
     await(not(n1.hasLease()), FAILOVER);
     n1.heal();
-    either(() -> {}, () -> pass(POLL));
+    // A start that returns before the renewal would be stopped.
+    await(n1.hasLease(), LEASE);
+    pass(oneOf(MOMENT, POLL));
     n1.unblockAll();
     await(n1.saw("leaseRegained", "start queued"), LEASE);
     expect(new Condition("running() in leaseRegained, " + resumed + ", is [started]",

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,7 +104,28 @@ class FleetApplicationsTest {
 
   @Test
   @Tag("slow")
-  void the_simulation_detects_actor_workers_that_keep_running_after_the_lease_expires() {
+  void the_simulation_detects_a_listeners_actors_that_keep_running_after_the_lease_expires() {
+    MemberBuild keepsActors = Builds.withEnvironment(
+        all -> Environments.withCode(all, code -> code.withActorListener(neverStopping(code.actorListener()))));
+
+    assertThat(brokenByAnOutage(keepsActors)).contains("StopsWithLease");
+  }
+
+  private static ActorListener neverStopping(ActorListener listener) {
+    Set<ActorId> started = new HashSet<>();
+    return new ActorListener() {
+      @Override
+      public void activated(ActorId actor, long epoch) {
+        if (started.add(actor)) {
+          listener.activated(actor, epoch);
+        }
+      }
+    };
+  }
+
+  @Test
+  @Tag("slow")
+  void the_simulation_detects_actor_workers_that_get_a_wrong_fence() {
     MemberBuild likeListener = Builds.withEnvironment(all -> all.code().actorFactory().map(factory -> {
       MemberEnvironment withListener = Environments.withCode(all,
           code -> code.withActorFactory(Optional.empty()).withActorListener(asListener(factory)));
@@ -111,8 +133,7 @@ class FleetApplicationsTest {
     }).orElse(all));
 
     assertThat(brokenByAnOutage(MemberActions.STANDARD)).isEmpty();
-    assertThat(brokenByAnOutage(likeListener)).as("its workers also get a made-up fence")
-        .containsOnly("StopsWithLease", "ClosedWorkersAreFenced");
+    assertThat(brokenByAnOutage(likeListener)).containsOnly("ClosedWorkersAreFenced");
   }
 
   private static ActorListener asListener(ActorFactory factory) {
