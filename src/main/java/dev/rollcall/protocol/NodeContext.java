@@ -6,6 +6,7 @@ import dev.rollcall.Tags;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.SharedSettings;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.time.InstantSource;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
  * @param self the configured node id of the process. TLA+: {@code NodeOf}
  * @param address where peers find the node; the protocol does not read it
  * @param tags the application's labels for the node
- * @param hosting which actors the node accepts
+ * @param hosting which actors the node runs
  * @param clock monotonic nanoseconds, never compared with another process's clock
  * @param wallClock used for human-readable times, and to detect that the machine was suspended
  * @param tokens supplies globally unique receipt tokens
@@ -51,6 +52,15 @@ public record NodeContext(
       NodeId self, String address, Keys keys, Store store, LongSupplier clock, InstantSource wallClock,
       Reachability reachability, MembershipConfig config, Supplier<UUID> tokens, Journal journal) {
     this(self, address, Tags.NONE, keys, store, clock, wallClock, reachability, config, tokens, journal);
+  }
+
+  /**
+   * Returns the tags of the node's record: those of the application, and one with the settings.
+   *
+   * @throws IllegalArgumentException if together they exceed {@link Tags#MAX_BYTES}
+   */
+  public Tags recordTags() {
+    return hosting.in(SharedSettings.of(config).in(tags));
   }
 
   public ClockReading reading() {

@@ -69,7 +69,7 @@ final class ActorScenarios {
     TestCluster cluster = scenario.cluster;
     cluster.start(2, (builder, store) -> builder.rebalance(false)
         .actorFactory((cart, fence) -> (PatternExamples.Cart) item -> scenario.write(store, fence)).start());
-    ClusterMember gateway = cluster.start("gateway", (builder, store) -> builder.hostsActors(false).start()).member();
+    ClusterMember gateway = cluster.start("gateway", (builder, store) -> builder.start()).member();
     Set<String> served = ConcurrentHashMap.newKeySet();
     List<NodeId> routes = new CopyOnWriteArrayList<>();
     Future<?> late = scenario.repeatUntil(scenario::isHeldUp, () -> {

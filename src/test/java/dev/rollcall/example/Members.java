@@ -20,7 +20,8 @@ final class Members {
 
   static ClusterMember join(Store store, String id) throws Exception {
     ClusterMember member =
-        ClusterMember.builder("example", NodeId.of(id), store).config(CONFIG).leaveOnClose(Duration.ZERO).start();
+        ClusterMember.builder("example", NodeId.of(id), store).config(CONFIG).hostsActors(true)
+            .leaveOnClose(Duration.ZERO).start();
     member.join().get(60, TimeUnit.SECONDS);
     return member;
   }

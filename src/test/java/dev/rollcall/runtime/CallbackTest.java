@@ -59,7 +59,8 @@ class CallbackTest {
     ThreadPoolExecutor bounded = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(2));
     bounded.execute(() -> Latches.await(full));
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.leaveOnClose(Duration.ZERO))).member();
-    ClusterMember n2 = cluster.start("n2", checks.with(builder -> builder.workers(bounded))).member();
+    ClusterMember n2 =
+        cluster.start("n2", checks.with(builder -> builder.workers(bounded).hostsActors(true))).member();
     for (int i = 0; i < 20; i++) {
       n1.actors().activate(ActorId.of("a" + i)).get(1, TimeUnit.MINUTES);
     }
@@ -161,7 +162,7 @@ class CallbackTest {
   @Test
   void actors_fail_over_even_if_a_migration_transaction_throws_an_error() throws Exception {
     ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.leaveOnClose(Duration.ZERO))).member();
-    ClusterMember n2 = join(checks.start(plainMember(cluster, "n2", link).config(MEDIUM_LEASE)));
+    ClusterMember n2 = join(checks.start(plainMember(cluster, "n2", link).config(MEDIUM_LEASE).hostsActors(true)));
     for (int i = 0; i < 10; i++) {
       n1.actors().activate(ActorId.of("a" + i)).get(1, TimeUnit.MINUTES);
     }

@@ -53,7 +53,7 @@ class NestedRequestsTest {
     int count = Purpose.ACTORS.quota() - 1;
     CountDownLatch allThreadsBusy = new CountDownLatch(count + 1);
     CountDownLatch answered = new CountDownLatch(count);
-    try (GatedMember other = new GatedMember(builder().placement((candidates, loads) -> {
+    try (GatedMember other = new GatedMember(builder().hostsActors(true).placement((candidates, loads) -> {
       allThreadsBusy.countDown();
       Latches.await(answered);
       return Map.of();

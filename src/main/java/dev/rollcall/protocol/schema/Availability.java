@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * A status that a process publishes to say whether it accepts actors. It only guides the choice of hosts: no protocol
- * step reads it. The stored status outlives the process, to show that the cluster once had an actor host. Immutable.
+ * step reads it. Immutable.
  *
  * <p>It is not a tag, because a change of the node record would conflict with every quorum check.
  *
@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param incarnation the publishing incarnation; a later one counts as {@link State#OPEN} until it publishes its own
  *     status
- * @param isHost whether the process has {@link Hosting#ANY}
+ * @param isHost whether the process has {@link Hosting#ANY}; only the previous release reads it
  */
 @SuppressWarnings("EnumOrdinal") // The ordinal of a state is its code in the store, so new states must come last.
 public record Availability(long incarnation, State state, boolean isHost) {

@@ -2,32 +2,34 @@ package dev.rollcall.protocol.schema;
 
 import dev.rollcall.Tags;
 
-/** Determines which actors a node accepts. Stored in the node's record, after the {@link SharedSettings}. */
+/**
+ * Determines which actors a member runs. Its record says only whether other members may place actors on it, after the
+ * {@link SharedSettings}.
+ */
 public enum Hosting {
-  /** The node accepts all actors. This is the default for a record that specifies nothing. */
-  ANY(""),
-  /** The node's application has no actor callbacks, so the node accepts actors only as a last resort. */
-  LAST_RESORT("last"),
-  NONE("none");
+  /** The member is a <em>host</em>: it accepts all actors. */
+  ANY,
+  /** The member runs only the actors that it activates itself, because its application has no actor callbacks. */
+  ACTIVATED,
+  NONE;
 
-  private final String word;
+  private static final String NO_HOST = "none";
 
-  Hosting(String word) {
-    this.word = word;
-  }
+  /** The previous release writes this for {@link #ACTIVATED}, and places actors on such a node as a last resort. */
+  private static final String LAST_RESORT = "last";
 
   /**
-   * Appends this hosting mode to the node's settings tag. Returns the tags unchanged if there is no settings tag, or if
-   * the result would exceed the size limit.
+   * Appends this hosting mode to the settings tag, which the tags must contain.
+   *
+   * @throws IllegalArgumentException if the result exceeds {@link Tags#MAX_BYTES}
    */
   public Tags in(Tags tags) {
-    String value = SharedSettings.stated(tags) + " " + word;
-    return this == ANY || SharedSettings.from(tags).isEmpty() || tags.bytes() + 1 + word.length() > Tags.MAX_BYTES
-        ? tags : tags.with(SharedSettings.TAG, value);
+    return this == ANY ? tags : tags.with(SharedSettings.TAG, SharedSettings.stated(tags) + " " + NO_HOST);
   }
 
-  static Hosting of(Tags tags) {
+  /** Returns whether a record's tags are those of a host. That is the default for a record that specifies nothing. */
+  static boolean isHost(Tags tags) {
     String stated = SharedSettings.hosting(tags);
-    return stated.equals(LAST_RESORT.word) ? LAST_RESORT : stated.equals(NONE.word) ? NONE : ANY;
+    return !stated.equals(NO_HOST) && !stated.equals(LAST_RESORT);
   }
 }

@@ -77,7 +77,7 @@ public final class BalanceTask extends MemberTask {
 
   public BalanceTask(MemberContext member, ActorPolicy actors, PlacementContext context, boolean balances) {
     super(member, "the load of the hosts");
-    this.balances = balances;
+    this.balances = balances && member.node.hosting() == Hosting.ANY;
     this.actors = actors;
     this.context = context;
     this.placer = new Placer(member, context, member::process);
@@ -154,8 +154,7 @@ public final class BalanceTask extends MemberTask {
       return;
     }
     // This host is missing from the loads if its data is unreadable. Do not move its actors for that reason.
-    boolean isKnown = loads.containsKey(member.self) || member.node.hosting() != Hosting.ANY;
-    if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
+    if (!loads.containsKey(member.self) || loads.keySet().stream().allMatch(member.self::equals)) {
       placer.reset();
       churn.balanced();
       deadline.in(idleDelay());

@@ -2,7 +2,6 @@ package dev.rollcall.runtime.placement;
 
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
-import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
@@ -135,6 +134,6 @@ final class HostChurn {
   }
 
   private static boolean isHost(@Nullable NodeRecord record) {
-    return record != null && record.hosting() == Hosting.ANY;
+    return record != null && record.isHost();
   }
 }

@@ -21,6 +21,7 @@ import dev.rollcall.NodeDetails;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
+import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.runtime.RunningMember;
 import dev.rollcall.testkit.StoreLink;
@@ -89,8 +90,34 @@ class JoinAndLeaveTest {
 
   @Test
   void the_builder_rejects_tags_that_are_too_long() {
-    assertThatThrownBy(() -> plainMember(cluster, "n1").tag("text", "x".repeat(1024)))
-        .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("1028 bytes");
+    assertThatThrownBy(() -> plainMember(cluster, "n1").tag("a", "x".repeat(499)).tag("b", "x".repeat(500)))
+        .isInstanceOf(IllegalArgumentException.class).hasMessageContainingAll("[a, b] take 1001 bytes", "1000");
+  }
+
+  @Test
+  void the_builder_rejects_the_name_of_the_members_own_tag() {
+    assertThatThrownBy(() -> plainMember(cluster, "n1").tag("rollcall", "0.1.0"))
+        .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("'rollcall' is reserved");
+  }
+
+  @Test
+  void the_longest_tags_leave_room_for_the_members_own_settings() {
+    ClusterMember n1 =
+        cluster.start("n1", checks.with(builder -> builder.hostsActors(false).tag("a", "x".repeat(999)))).member();
+
+    NodeRecord record = nodeRecord(cluster.store(), n1);
+
+    assertThat(record.settings()).isPresent();
+    assertThat(record.isHost()).isFalse();
+  }
+
+  @Test
+  void a_member_does_not_start_if_its_settings_do_not_fit_beside_its_tags() {
+    ClusterMember.Builder builder = plainMember(cluster, "n1").tag("a", "x".repeat(999))
+        .config(MembershipConfig.builder().maxDrift(1.0 / 300).build());
+
+    assertThatThrownBy(builder::start).isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("shorten the tags, or round maxDrift");
   }
 
   @Test

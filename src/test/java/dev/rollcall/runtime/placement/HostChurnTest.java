@@ -56,7 +56,7 @@ class HostChurnTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"NONE", "LAST_RESORT"})
+  @EnumSource(names = {"NONE", "ACTIVATED"})
   @Tag("slow")
   void a_flapping_member_that_hosts_no_actors_does_not_delay_rebalancing(Hosting hosting) {
     join("n1", Hosting.ANY);

@@ -1,22 +1,20 @@
 package dev.rollcall.runtime.placement;
 
 import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
-import static dev.rollcall.runtime.TestMembers.nodeRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
+import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
+import dev.rollcall.LeastLoaded;
 import dev.rollcall.Placement;
-import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.protocol.schema.Placements;
-import dev.rollcall.protocol.schema.WritablePlacements;
+import dev.rollcall.PlacementStrategy;
 import dev.rollcall.runtime.MemberChecks;
-import dev.rollcall.store.StoreFixture;
+import dev.rollcall.runtime.actors.Hosts;
 import dev.rollcall.testkit.TestCluster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +23,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which members are eligible to host actors. */
 @Tag("realtime")
@@ -67,7 +67,7 @@ class HostsActorsTest {
 
   @Test
   void actors_wait_for_an_eligible_host_instead_of_moving_to_a_member_with_hosting_disabled() {
-    ClusterMember first = joined("host1", builder -> builder);
+    ClusterMember first = joined("host1", builder -> builder.hostsActors(true));
     ACTORS.forEach(actor -> first.actors().activate(actor).join());
     ClusterMember gateway = joined("gateway", builder -> builder.hostsActors(false));
     assertThatThrownBy(() -> gateway.actors().activate(ActorId.of("d")).join())
@@ -75,7 +75,7 @@ class HostsActorsTest {
     first.leave().join();
     assertThat(gateway.actors().locate(ACTORS.get(0)).join().orElseThrow().host().node())
         .as("it still waits").isEqualTo(first.node());
-    awaitAllAt(joined("host2", builder -> builder));
+    awaitAllAt(joined("host2", builder -> builder.hostsActors(true)));
     assertThat(gateway.actors().count()).isZero();
   }
 
@@ -93,27 +93,26 @@ class HostsActorsTest {
     }
   }
 
-  @Test
-  void actors_move_from_a_member_without_an_actor_listener_to_a_new_member_that_has_one() {
-    ClusterMember gateway = joined("gateway", builder -> builder);
-    ACTORS.forEach(actor -> gateway.actors().place(actor).join());
-    awaitAllAt(gateway);
-    awaitAllAt(joined("host", builder -> builder.actorListener(new ActorListener() {})));
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_gateway_that_starts_before_the_first_host_gets_no_actors(boolean hasCustomStrategy) {
+    PlacementStrategy strategy = hasCustomStrategy ? Hosts.HIGHEST : new LeastLoaded();
+    Actors gateway = joined("router", builder -> builder.placement(strategy)).actors();
+    assertThatThrownBy(() -> gateway.place(ACTORS.get(0)).join()).hasCauseInstanceOf(ActorRefusedException.class)
+        .hasMessageContaining("TARGET_NOT_ACTIVE");
+
+    ClusterMember host = joined("host", builder -> builder.placement(strategy).actorFactory((id, fence) -> () -> {}));
+    ACTORS.forEach(actor -> gateway.place(actor).join());
+
+    awaitAllAt(host);
   }
 
   @Test
-  void an_actor_moves_again_if_it_was_moved_to_an_ineligible_host() {
-    ClusterMember host = joined("host", builder -> builder.actorListener(new ActorListener() {}));
-    ActorId actor = ACTORS.get(0);
-    host.actors().activate(actor).join();
-    ClusterMember gateway = joined("gateway", builder -> builder.hostsActors(false));
-    StoreFixture.commit(cluster.store(), transaction -> {
-      WritablePlacements placements = Placements.writable(transaction, new Keys(cluster.name()));
-      placements.move(actor, new ActorHost(gateway.node(), nodeRecord(cluster.store(), gateway).incarnation()));
-      placements.count();
-    });
-    await("the actor runs at its host again").timeoutMessage(() -> gateway.health().toString())
-        .until(() -> host.actors().locate(actor).join().orElseThrow().epoch() == 3
-            && host.actors().running().containsValue(3L));
+  void a_member_without_callbacks_runs_the_actors_that_it_activates() {
+    ClusterMember member = joined("plain", builder -> builder);
+
+    ACTORS.forEach(actor -> member.actors().activate(actor).join());
+
+    awaitAllAt(member);
   }
 }

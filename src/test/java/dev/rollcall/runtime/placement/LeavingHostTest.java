@@ -133,7 +133,7 @@ class LeavingHostTest {
   @CsvSource({"false, false", "false, true", "true, false", "true, true"})
   void actors_wait_and_a_health_issue_is_raised_during_a_restart_of_the_only_host(boolean crashes, boolean isCustom) {
     cluster.strategy = isCustom ? Hosts.HIGHEST : cluster.strategy;
-    ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
+    ManualMember voter = cluster.join("voter", Hosting.ACTIVATED);
     ManualMember worker = cluster.join("worker");
     place(voter, "shard", 32);
     cluster.until(() -> count(worker) == 32);
@@ -160,7 +160,7 @@ class LeavingHostTest {
       callsWithoutHosts.addAndGet(loads.isEmpty() ? 1 : 0);
       return Map.of(candidates.get(0).actor(), loads.firstKey());
     };
-    ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
+    ManualMember voter = cluster.join("voter", Hosting.ACTIVATED);
     ManualMember worker = cluster.join("worker");
     place(voter, "shard", 1);
     cluster.leave(worker);
@@ -174,26 +174,26 @@ class LeavingHostTest {
   }
 
   @Test
-  void all_members_accept_actors_if_none_has_an_actor_listener() {
-    ManualMember n1 = cluster.join("n1", Hosting.LAST_RESORT);
-    ManualMember n2 = cluster.join("n2", Hosting.LAST_RESORT);
-    assertThat(place(n1, "shard", 10)).contains("n1", "n2");
-    cluster.until(() -> cluster.running() == 10);
-    cluster.leave(n2);
+  void nothing_is_placed_in_a_cluster_that_has_never_had_a_host() {
+    ManualMember gateway = cluster.join("gateway", Hosting.ACTIVATED);
 
-    cluster.until(() -> count(n1) == 10);
+    assertThatThrownBy(() -> place(gateway, "shard", 1)).hasMessageContaining("TARGET_NOT_ACTIVE");
+
+    cluster.join("worker");
+    assertThat(place(gateway, "shard", 3)).containsOnly("worker");
   }
 
   @Test
-  void members_without_an_actor_listener_accept_actors_once_the_record_of_the_last_host_has_expired() {
+  void actors_still_wait_for_a_host_when_the_keys_of_the_last_one_have_been_removed() {
     Duration forgetAfter = Hosts.SETTINGS.forgetAfter();
-    ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
+    ManualMember voter = cluster.join("voter", Hosting.ACTIVATED);
     ManualMember worker = cluster.join("worker");
     place(voter, "shard", 3);
     cluster.until(() -> count(worker) == 3);
     cluster.leave(worker);
     voter.advance(forgetAfter.multipliedBy(5).dividedBy(4));
 
-    assertThat(count(voter)).isEqualTo(3);
+    assertThat(starts(voter)).isZero();
+    assertThat(voter.complainsOf(Code.NO_HOST)).isTrue();
   }
 }

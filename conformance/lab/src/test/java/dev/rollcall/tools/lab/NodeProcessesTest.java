@@ -81,8 +81,8 @@ class NodeProcessesTest {
   void the_cluster_replaces_a_killed_primary_and_moves_its_actor_and_all_nodes_leave_on_sigterm() throws Exception {
     NodeProcess first = start("n1", "--actors", "cart");
     first.awaitLine("event=activated node=n1 actor=cart epoch=1");
-    NodeProcess second = start("n2");
-    NodeProcess third = start("n3");
+    NodeProcess second = start("n2", "--actors", "cart");
+    NodeProcess third = start("n3", "--actors", "cart");
     second.awaitLine("members=n1,n2,n3");
     third.awaitLine("members=n1,n2,n3");
     JsonNode before = status();

@@ -46,7 +46,7 @@ final class OptionGroups {
           SPEC),
       "node", List.of(
           CLUSTER,
-          new Group("This node", "--id --address --actors --no-actors --journal --leave-timeout"),
+          new Group("This node", "--id --address --actors --journal --leave-timeout"),
           new Group("Failure detection", "--lease --failure-timeout --max-drift --votes --successors"),
           new Group("Probes", "--probe-port --probe-secret-file --join-awaits-probes")),
       "simulate", List.of(

@@ -12,6 +12,7 @@ import dev.rollcall.doctor.Eviction;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
@@ -123,6 +124,19 @@ class NodeCommandTest {
     assertThat(state()).isEqualTo(NodeState.LEFT);
     assertThat(shared.snapshot().getRange(KEYS.journalRange())).isNotEmpty();
     assertThat(opened).allMatch(place -> place.equals(FdbOptions.DEFAULT.withDirectory("rollcall")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_node_is_a_host_only_if_it_is_given_actors(boolean hasActors) throws Exception {
+    CompletableFuture<CommandRun> run = start(hasActors ? " --actors cart" : "");
+    polling.until(() -> state() == NodeState.ACTIVE);
+
+    boolean isHost = new StatusReader(shared, KEYS.cluster()).read().orElseThrow().takers().contains(N1);
+
+    signal.get().run();
+    assertThat(run.get().exit()).isZero();
+    assertThat(isHost).isEqualTo(hasActors);
   }
 
   @Test
@@ -259,7 +273,7 @@ class NodeCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"--address host", "--address host:99999", "--id a/b", "--votes 2 --successors 1",
       "--probe-port 7001", "--probe-secret-file nowhere", "--actors a//,b", "--lease 20s --failure-timeout 15s",
-      "--no-actors --actors a", "--join-awaits-probes"})
+      "--join-awaits-probes"})
   void the_error_for_an_invalid_option_names_the_option(String options) throws IOException {
     String rest = options.startsWith("--id") ? "--address host:1 " : options.startsWith("--address") ? "--id n1 "
         : "--id n1 --address host:1 ";
