@@ -50,7 +50,7 @@ final class EntryCheck {
    * no Rollcall version can use such a key for valid data.
    */
   private static final Set<KeyKind> REMOVABLE_IF_MALFORMED = Set.of(Kinds.HEARTBEAT, Kinds.SUSPICION, Kinds.PLACED,
-      Kinds.HOST, Kinds.ARRIVAL, Kinds.AVAILABILITY, Kinds.REQUIRED, Kinds.WAITER, Kinds.WAKEUP);
+      Kinds.HOST, Kinds.ARRIVAL, Kinds.AVAILABILITY, Kinds.REQUIRED, Kinds.STRATEGY, Kinds.WAITER, Kinds.WAKEUP);
 
   private final ReadView reads;
   private final Keys keys;

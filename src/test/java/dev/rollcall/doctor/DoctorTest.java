@@ -172,6 +172,7 @@ class DoctorTest {
         damaged(KEYS.receipt(A), JUNK, "has encoding version 9", true),
         damaged(KEYS.eviction(A), JUNK, "has encoding version 9", true),
         damaged(KEYS.availability(A), JUNK, "has encoding version 9", true),
+        damaged(KEYS.key(Kinds.STRATEGY, A), JUNK, "has encoding version 9", true),
         damaged(KEYS.failures(A), new Failures(0, 0).encode(), "the number of failures is 0", true),
         damaged(ACTORS.placement(CART), JUNK, "has encoding version 9", false),
         damaged(ACTORS.placed(AT_A, CART), JUNK, "has 1 bytes, but must have none", false),

@@ -16,6 +16,7 @@ import dev.rollcall.protocol.schema.KeyKind;
 import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.RequiredProgress;
+import dev.rollcall.protocol.schema.StatedStrategy;
 import dev.rollcall.protocol.schema.StoredKey;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.store.Bytes;
@@ -52,6 +53,7 @@ class MalformedKeysTest {
     Kinds.EVICTION.put(registry, 1L, A);
     Kinds.AVAILABILITY.put(registry, new Availability(1, Availability.State.OPEN, true), A);
     Kinds.REQUIRED.put(registry, new RequiredProgress(1, 2, 3), A);
+    Kinds.STRATEGY.put(registry, new StatedStrategy(1, "custom"), A);
     ActorKeys elections = KEYS.elections().actors();
     transaction.setVersionstampedKey(elections.waiters(REST).begin(), ActorKeys.encoded(AT_A), Bytes.EMPTY);
     transaction.setVersionstampedKey(elections.wakeups(AT_A).begin(), ActorKeys.encoded(REST), Bytes.EMPTY);

@@ -60,7 +60,7 @@ class NodeJoinTest {
         n1.context.clock(), n1.context.wallClock(), peer -> true, cluster.config, n1.context.tokens(), cluster.journal);
     assertThat(new NodeJoin().perform(tagged, ProcessState.NEW, null)).isInstanceOf(StepOutcome.Performed.class);
     assertThat(cluster.registry().record(n1.id)).isEqualTo(new NodeRecord(NodeState.ACTIVE, 2, "h:1",
-        Optional.of(cluster.config.leaseDuration()), Tags.of(Map.of("rack", "r7", "rollcall", "1 0.01 3"))));
+        Optional.of(cluster.config.leaseDuration()), Tags.of(Map.of("rack", "r7", "rollcall", "1 0.01 4"))));
     assertThat(cluster.registry().existingRecord(n1.id).details().tags()).isEqualTo(Tags.of(Map.of("rack", "r7")));
   }
 

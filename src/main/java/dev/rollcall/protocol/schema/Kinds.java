@@ -62,6 +62,11 @@ public final class Kinds {
   public static final EntryKind<Availability> AVAILABILITY = entry("availability", "availability", List.of(Part.NODE),
       new Codec<Availability>(Availability::encode, Availability::decode), Journaling.NOT_JOURNALED, Repair.REMOVE);
 
+  /** The strategy with which the node rebalances its actors. */
+  public static final EntryKind<StatedStrategy> STRATEGY = entry("strategy", "strategies", List.of(Part.NODE),
+      new Codec<StatedStrategy>(StatedStrategy::encode, StatedStrategy::decode), Journaling.NOT_JOURNALED,
+      Repair.REMOVE);
+
   /** How far the node has come in placing its required actors. */
   public static final EntryKind<RequiredProgress> REQUIRED = entry("required", "required", List.of(Part.NODE),
       new Codec<RequiredProgress>(RequiredProgress::encode, RequiredProgress::decode), Journaling.NOT_JOURNALED,

@@ -32,7 +32,8 @@ import java.util.function.Predicate;
  * Moves this member's actors to less loaded members, a few at a time, so that a new node gets its share. Rebalancing
  * starts once no host has joined or left for two leases, because a rolling restart moves enough actors by itself;
  * {@link HostChurn} bounds that wait. Explicitly activated actors stay, because they may serve as locks. Nothing moves
- * while callbacks are queued, because the listener could not stop an actor in time.
+ * while callbacks are queued, because the listener could not stop an actor in time, or while hosts have
+ * {@linkplain StrategyAgreement different strategies}.
  *
  * <p>Each round asks the strategy about a sample. If that shows no overload, a custom strategy is also asked about all
  * other actors; see {@link MisplacedActors}.
@@ -66,6 +67,7 @@ public final class BalanceTask extends MemberTask {
   private final Placer placer;
   private final MisplacedActors misplaced;
   private final HostChurn churn;
+  private final StrategyAgreement agreement;
   /** True if the next load comparison must include all nodes, because a sample showed an imbalance. */
   private boolean comparesAll;
   /** Whether the latest load comparison skipped a temporarily unavailable host. */
@@ -83,6 +85,7 @@ public final class BalanceTask extends MemberTask {
     this.placer = new Placer(member, context, member::process);
     this.misplaced = new MisplacedActors(member, actors, placer);
     this.churn = new HostChurn(member);
+    this.agreement = new StrategyAgreement(member, context.describeStrategy());
   }
 
   @Override
@@ -109,7 +112,8 @@ public final class BalanceTask extends MemberTask {
         beginSample();
       }
     }
-    return isBusy() ? Deadline.NEVER : deadline.left();
+    long untilStatement = agreement.stateIfDue();
+    return Math.min(untilStatement, isBusy() ? Deadline.NEVER : deadline.left());
   }
 
   private void beginAgainIn(Duration time) {
@@ -238,6 +242,9 @@ public final class BalanceTask extends MemberTask {
     if (trial.isPresent()) {
       deadline.in(member.config.leaseDuration());
       return Map.ofEntries(trial.get());
+    } else if (!agreement.allowsMoves()) {
+      rest();
+      return Map.of();
     }
     // To bound the total number of reads, members of larger clusters read all node loads less often.
     int parts = Math.max(1, member.process().view().size() / MAX_SAMPLED_NODES);

@@ -43,6 +43,11 @@ public final class PlacementContext {
     return hasCustomStrategy;
   }
 
+  /** Returns the text by which members compare their strategies. */
+  String describeStrategy() {
+    return hasCustomStrategy ? "custom" : strategy.toString();
+  }
+
   /**
    * Calls the application's strategy, which need not be thread-safe. May block. The search for the actors that make it
    * throw ends after a poll interval, because a strategy that times out for many of them would otherwise take hours.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
+import dev.rollcall.LeastLoaded;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipChange.Kind;
 import dev.rollcall.NodeId;
@@ -72,6 +73,7 @@ class SchemaPageTest {
     actual.put("failures", hex(new Failures(4, 1000).encode()));
     actual.put("availability", hex(new Availability(7, Availability.State.FAILING, true).encode()));
     actual.put("required progress", hex(new RequiredProgress(7, 5, 258).encode()));
+    actual.put("strategy", hex(new StatedStrategy(7, new LeastLoaded().toString()).encode()));
     actual.put("change, joined", hex(ChangeLog.encode(
         new MembershipChange(5, N1, Kind.JOINED, 7, "h:1", Tags.of(Map.of("rack", "r7"))))));
     actual.put("change, other", hex(ChangeLog.encode(new MembershipChange(5, N1, Kind.FAILED, 7))));
@@ -90,6 +92,12 @@ class SchemaPageTest {
             state -> new NodeRecord(state, 1, "", Optional.empty(), Tags.NONE).encode().get(1) + " " + state.specName())
         .collect(Collectors.joining(", ", "States: ", "."));
     assertThat(page.text()).contains(shown);
+  }
+
+  @Test
+  void the_descriptions_of_the_built_in_strategies_match_the_documentation() {
+    assertThat(page.text()).contains("`" + new LeastLoaded(17).toString().replace("17", "LIMIT") + "`",
+        "`" + LeastLoaded.byCapacity("TAG") + "`", "`" + LeastLoaded.acrossZones("TAG") + "`");
   }
 
   @Test

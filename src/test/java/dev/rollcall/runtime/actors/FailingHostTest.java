@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.Complaint.Code;
+import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeId;
 import dev.rollcall.doctor.Doctor;
 import dev.rollcall.protocol.schema.Hosting;
@@ -177,6 +178,20 @@ class FailingHostTest {
     repair(broken);
     cluster.until(() -> count(broken) >= 18);
     assertThat(broken.driver().health().isHealthy()).isTrue();
+  }
+
+  @Test
+  void a_repaired_host_gets_its_trial_actor_although_different_strategies_have_paused_rebalancing() {
+    ManualMember broken = startWithEjectedHost();
+    cluster.strategy = LeastLoaded.acrossZones("zone");
+    cluster.join("canary");
+    cluster.pass(LEASE.multipliedBy(2));
+
+    repair(broken);
+    cluster.until(() -> !broken.complainsOf(Code.HOST_FAILING));
+    cluster.pass(LEASE.multipliedBy(10));
+
+    assertThat(count(broken)).isEqualTo(1);
   }
 
   @Test

@@ -116,11 +116,13 @@ class BalanceTaskTest {
 
   @Test
   void rebalancing_moves_the_other_actors_if_the_strategy_returns_no_target_for_some() {
-    members[1] = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> {
+    PlacementStrategy declining = (candidates, loads) -> {
       Map<ActorId, NodeId> chosen = new HashMap<>(new LeastLoaded().choose(candidates, loads));
       chosen.replaceAll((actor, node) -> actor.value().endsWith("0") ? null : node);
       return chosen;
-    });
+    };
+    members[0] = new ManualMember("n1", store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded()::choose);
+    members[1] = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, declining);
     ManualMember.join(members);
     activate(members[0], 0, 40);
     members[0].driver().actors();
@@ -136,6 +138,7 @@ class BalanceTaskTest {
   @Test
   void actors_that_are_explicitly_activated_while_the_strategy_runs_are_not_rebalanced() {
     AtomicBoolean activates = new AtomicBoolean();
+    members[0] = new ManualMember("n1", store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded()::choose);
     members[1] = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> {
       if (activates.get()) {
         candidates.forEach(candidate -> members[1].driver().actors().activate(candidate.actor()).join());

@@ -38,7 +38,8 @@ final class StoreRules {
   /** The kinds that no step may delete. The state comparison checks the deletion of modelled data. */
   private static final Set<KeyKind> PERMANENT = Set.of(Kinds.FORMAT, Kinds.RECEIPT, Kinds.AVAILABILITY, Kinds.REQUIRED,
       Kinds.VIEW_NUMBER, Kinds.PRIMARY, Kinds.INCARNATION, Kinds.HOST, Kinds.ARRIVED, Kinds.VACATED, Kinds.EPOCH_FLOOR,
-      Kinds.VACANCIES, Kinds.GROUP_VACANCIES, Kinds.WAITER, Kinds.WAKEUP, Kinds.WOKEN, Kinds.JOURNAL);
+      Kinds.VACANCIES, Kinds.GROUP_VACANCIES, Kinds.WAITER, Kinds.WAKEUP, Kinds.WOKEN, Kinds.JOURNAL,
+      Kinds.STRATEGY);
 
   private final SimulatedCluster cluster;
   private final Registry registry;

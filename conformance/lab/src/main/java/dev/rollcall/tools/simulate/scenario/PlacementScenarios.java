@@ -229,6 +229,20 @@ final class PlacementScenarios extends ClusterScript {
   }
 
   @Checks(SETTINGS_TAKE_EFFECT)
+  void rebalancing_pauses_while_a_host_has_another_strategy() {
+    ScriptedMember n1 = host(builder -> builder.rebalance(true));
+    place(n1, 8);
+    await(runs(n1, 8));
+    ScriptedMember canary = host(builder -> builder.rebalance(true).placement(LeastLoaded.acrossZones("zone")));
+    ScriptedMember n3 = host(builder -> builder.rebalance(true));
+    keep(runs(n1, 8), LEASE.multipliedBy(4));
+
+    canary.leave();
+
+    await(not(runs(n3, 0)), LEASE.multipliedBy(4));
+  }
+
+  @Checks(SETTINGS_TAKE_EFFECT)
   void actors_stay_if_they_were_activated_here_or_rebalancing_is_off() {
     boolean rebalances = oneOf(true, false);
     ScriptedMember n1 = host(builder -> builder.rebalance(rebalances));

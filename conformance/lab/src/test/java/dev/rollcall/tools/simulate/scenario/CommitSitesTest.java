@@ -28,7 +28,7 @@ class CommitSitesTest {
       "cleanup_removes_what_a_dead_leader_and_a_dead_candidate_leave",
       "a_member_leaves_many_required_actors_to_the_one_that_has_claimed_them_until_that_stalls",
       "many_inactive_actors_are_forgotten_after_their_retention", "work_that_hangs_after_an_expiry_is_given_up",
-      "a_campaign_waits_for_the_leader_and_then_completes",
+      "a_campaign_waits_for_the_leader_and_then_completes", "rebalancing_pauses_while_a_host_has_another_strategy",
       "an_operator_removes_a_silent_primary_only_after_its_own_lease",
       "a_store_that_stalls_delays_neither_the_first_expiry_nor_a_later_one");
 

@@ -9,10 +9,13 @@ import static dev.rollcall.tools.simulate.cluster.Fleets.polls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.rollcall.ActorId;
+import dev.rollcall.LeastLoaded;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.doctor.Defect;
 import dev.rollcall.doctor.Examination;
+import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.runtime.observer.ObserverDriver;
 import dev.rollcall.status.ClusterStatus;
@@ -33,6 +36,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,6 +141,45 @@ class UpgradeTest {
     }
 
     assertThat(observer.isCurrent()).isFalse();
+  }
+
+  private static FleetMember start(Fleet fleet, MemberBuild build, Consumer<MemberBuilder> options) {
+    fleet.useBuilds((node, time) -> build);
+    FleetMember member = fleet.add();
+    member.launch(options).join();
+    awaitRecovery(fleet);
+    return member;
+  }
+
+  private static FleetMember startInZone(Fleet fleet, String zone) {
+    return start(fleet, MemberActions.STANDARD,
+        builder -> builder.tag("zone", zone).placement(LeastLoaded.acrossZones("zone")));
+  }
+
+  @Test
+  void a_new_strategy_does_not_rebalance_until_the_last_host_of_the_previous_release_has_left() {
+    Fleet fleet = Fleets.checked(MembershipConfig.DEFAULT, false, 1);
+    start(fleet, previous, builder -> builder.hostsActors(false));
+    FleetMember old = start(fleet, previous, builder -> builder.tag("zone", "b"));
+    FleetMember sharing = startInZone(fleet, "b");
+    FleetMember alone = startInZone(fleet, "a");
+    // The previous release spreads them evenly over the nodes, but the new strategy would put half into zone a.
+    IntStream.range(0, 60).forEach(i -> old.api().actors().place(ActorId.of("shard-" + i)));
+    fleet.time().pass(polls(fleet, 2));
+    Map<ActorId, Long> before = sharing.api().actors().running();
+
+    fleet.time().pass(Duration.ofMinutes(5));
+
+    assertThat(sharing.api().actors().running()).hasSize(20).isEqualTo(before);
+    assertThatPreviousToolsRead(fleet.store());
+
+    await(fleet, "the old host has left", old.leave()::isDone, polls(fleet, 3));
+    FleetMember upgraded = startInZone(fleet, "b");
+    fleet.time().pass(Duration.ofMinutes(2));
+
+    assertThat(List.of(alone, sharing, upgraded)).map(member -> member.api().actors().count())
+        .containsExactly(30, 15, 15);
+    assertNoViolations(fleet);
   }
 
   @ParameterizedTest
