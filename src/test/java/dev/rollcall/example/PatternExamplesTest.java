@@ -9,6 +9,7 @@ import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.NodeId;
+import dev.rollcall.runtime.RecordingLogger;
 import dev.rollcall.runtime.TestMembers;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
@@ -151,6 +152,21 @@ class PatternExamplesTest {
         }
       }
       assertThat(runs).containsExactly(1L, 2L);
+    }
+  }
+
+  @Test
+  void a_scheduled_job_logs_the_ticks_that_it_skips_because_a_clock_was_ahead() throws Exception {
+    try (TestCluster cluster = new TestCluster(TestMembers.LONG_LEASE)) {
+      ClusterMember member = cluster.start(1).get(0).member();
+      RecordingLogger log = new RecordingLogger();
+      List<Long> runs = new CopyOnWriteArrayList<>();
+      for (long tick : List.of(1L, 3L, 2L, 3L, 4L)) {
+        PatternExamples.oncePerTick(member, cluster.store(), tick, fence -> runs.add(tick), log);
+        await("it is free").until(() -> member.election("lock-nightly").leader().join().isEmpty());
+      }
+      assertThat(runs).containsExactly(1L, 3L, 4L);
+      assertThat(log.lines()).singleElement().asString().startsWith("WARN tick 2 is skipped").contains("tick 3");
     }
   }
 
