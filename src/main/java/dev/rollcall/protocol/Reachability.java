@@ -12,4 +12,9 @@ import dev.rollcall.NodeId;
 @FunctionalInterface
 public interface Reachability {
   boolean reaches(NodeId peer);
+
+  /** Returns whether this node sends probes, rather than relying on heartbeats alone. No guard depends on that. */
+  default boolean hasProbes() {
+    return false;
+  }
 }

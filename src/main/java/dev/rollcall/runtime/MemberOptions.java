@@ -14,13 +14,13 @@ import java.util.function.IntPredicate;
  * @param requiredActors the actors that the member keeps placed
  * @param startTimeout how long the start of an actor may take; empty for no limit
  * @param strictHandlerOrder whether the queued handlers of different threads also run one at a time
- * @param joinAwaitsProbes whether a join counts only the peers that have answered a probe
+ * @param joinAwaitsProbes whether a join waits for answers and for a peer's probe; empty if that was not set
  * @param triesAgain whether a request is retried after the given number of failed attempts
  * @param jitter supplies numbers from 0 (inclusive) to 1 (exclusive); thread-safe
  */
 public record MemberOptions(
     boolean balances, List<ActorId> requiredActors, Optional<Duration> startTimeout, boolean strictHandlerOrder,
-    boolean joinAwaitsProbes, IntPredicate triesAgain, DoubleSupplier jitter) {
+    Optional<Boolean> joinAwaitsProbes, IntPredicate triesAgain, DoubleSupplier jitter) {
   /** The maximum number of attempts of a request before its future fails. */
   private static final int MAX_ATTEMPTS = 10;
 
@@ -30,7 +30,8 @@ public record MemberOptions(
 
   /** Returns the library's defaults, but with constant jitter: randomness comes from a {@link Platform} or a seed. */
   public static MemberOptions defaults() {
-    return new MemberOptions(true, List.of(), Optional.empty(), false, false, tries -> tries < MAX_ATTEMPTS, () -> 0.5);
+    return new MemberOptions(
+        true, List.of(), Optional.empty(), false, Optional.empty(), tries -> tries < MAX_ATTEMPTS, () -> 0.5);
   }
 
   public MemberOptions withBalances(boolean balances) {
@@ -53,7 +54,7 @@ public record MemberOptions(
         balances, requiredActors, startTimeout, strictHandlerOrder, joinAwaitsProbes, triesAgain, jitter);
   }
 
-  public MemberOptions withJoinAwaitsProbes(boolean joinAwaitsProbes) {
+  public MemberOptions withJoinAwaitsProbes(Optional<Boolean> joinAwaitsProbes) {
     return new MemberOptions(
         balances, requiredActors, startTimeout, strictHandlerOrder, joinAwaitsProbes, triesAgain, jitter);
   }

@@ -62,8 +62,7 @@ final class RuntimeExamples {
   static ClusterMember withProbes(Store store, NodeId node, String host, int port, byte[] secret) throws IOException {
     TcpProbes probes = TcpProbes.open(node, "orders", ProbeSettings.at(host, port).withSecret(ProbeSecret.of(secret)));
     try {
-      return ClusterMember.builder("orders", node, store).address(probes.address()).probes(probes)
-          .joinAwaitsProbes(true).start();
+      return ClusterMember.builder("orders", node, store).address(probes.address()).probes(probes).start();
     } catch (RuntimeException e) {
       probes.close(); // Only a member that has started closes its probes.
       throw e;

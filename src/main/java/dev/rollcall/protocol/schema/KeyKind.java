@@ -10,7 +10,7 @@ import java.util.Set;
 public sealed class KeyKind permits EntryKind {
   /** The type of a tuple element that follows the kind's name. */
   enum Part {
-    NODE, INCARNATION, VIEW_NUMBER, TIME, ACTOR, GROUP, STAMP
+    NODE, INCARNATION, VIEW_NUMBER, TIME, NUMBER, ACTOR, GROUP, STAMP
   }
 
   private final int index;

@@ -58,6 +58,10 @@ public final class Kinds {
   public static final EntryKind<Long> EVICTION = entry("eviction", "evictions", List.of(Part.NODE),
       Codec.NUMBER, Journaling.NOT_JOURNALED, Repair.REMOVE);
 
+  /** The node's latest incarnation that sends probes. */
+  public static final EntryKind<Long> PROBER = entry("prober", "probers", List.of(Part.NODE),
+      Codec.NUMBER, Journaling.NOT_JOURNALED, Repair.REMOVE);
+
   /** Whether the node takes actors now. */
   public static final EntryKind<Availability> AVAILABILITY = entry("availability", "availability", List.of(Part.NODE),
       new Codec<Availability>(Availability::encode, Availability::decode), Journaling.NOT_JOURNALED, Repair.REMOVE);
@@ -97,6 +101,10 @@ public final class Kinds {
   /** The term and its holder. */
   public static final KeyKind PRIMARY = kind("primary", "primary", List.of(),
       MEMBERSHIP, PrimaryRecord::decode, Repair.raise("a vacant primary with a term"));
+
+  /** When a primary first found the data of a departed process; see {@link Departures}. */
+  public static final KeyKind DEPARTURE = kind("departure", "departures", List.of(Part.NODE, Part.NUMBER),
+      Set.of(Layer.MEMBERSHIP, Layer.ELECTIONS), Departures::decode, Repair.REMOVE);
 
   /** The epoch and the host of the actor. */
   public static final KeyKind PLACEMENT = kind("placement", "actors", List.of(Part.ACTOR),

@@ -7,6 +7,7 @@ import dev.rollcall.protocol.Council;
 import dev.rollcall.protocol.Reachability;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -28,15 +29,16 @@ public final class ProbedReachability implements Reachability {
   private final Supplier<Set<NodeId>> silent;
   private final BooleanSupplier isCandidate;
   private final BooleanSupplier isJoining;
-  private final boolean joinAwaitsProbes;
+  private final Optional<Boolean> joinAwaitsProbes;
+  private boolean isProbeExpected = true;
 
   /**
    * @param silent supplies the nodes whose heartbeats have timed out; empty if this member's lease has expired
    * @param isCandidate whether the member is a candidate that probes all Active nodes
-   * @param joinAwaitsProbes whether the member is set to wait for probes while it is Joining
+   * @param joinAwaitsProbes whether the member waits for probes while it is Joining; empty if that was not set
    */
   public ProbedReachability(NodeId self, PeerProbes probes, Supplier<Set<NodeId>> silent, BooleanSupplier isCandidate,
-      BooleanSupplier isJoining, boolean joinAwaitsProbes) {
+      BooleanSupplier isJoining, Optional<Boolean> joinAwaitsProbes) {
     this.self = self;
     this.probes = probes;
     this.silent = silent;
@@ -45,14 +47,14 @@ public final class ProbedReachability implements Reachability {
     this.joinAwaitsProbes = joinAwaitsProbes;
   }
 
-  /** Returns whether this member sends probes, rather than relying on heartbeats alone. */
+  @Override
   public boolean hasProbes() {
     return probes.asks();
   }
 
   /** Returns whether only the peers that have answered count, so that the member must probe all Active nodes. */
   boolean needsAnswers() {
-    return isCandidate.getAsBoolean() || (joinAwaitsProbes && isJoining.getAsBoolean() && hasProbes());
+    return isCandidate.getAsBoolean() || (joinAwaitsProbes.orElse(true) && isJoining.getAsBoolean() && hasProbes());
   }
 
   /** Returns whether a join waits for proof that its own address works. Until then, it reaches no peer. */
@@ -60,9 +62,19 @@ public final class ProbedReachability implements Reachability {
     return isJoining.getAsBoolean() && lacksInboundProbe();
   }
 
-  /** Returns whether the member is set to wait for probes, and none has reached this incarnation. */
+  /** Returns whether the member waits for a peer's probe, and none has reached this incarnation. */
   public boolean lacksInboundProbe() {
-    return joinAwaitsProbes && hasProbes() && !probes.wasProbed();
+    return joinAwaitsProbes.orElse(isProbeExpected) && hasProbes() && !probes.wasProbed();
+  }
+
+  /** Returns whether {@link #lacksInboundProbe} now depends on {@link #expectProbe}. */
+  public boolean dependsOnExpectedProbe() {
+    return joinAwaitsProbes.isEmpty() && hasProbes() && !probes.wasProbed();
+  }
+
+  /** Sets whether a peer's probe is expected to arrive if this node's address works. */
+  public void expectProbe(boolean isExpected) {
+    isProbeExpected = isExpected;
   }
 
   /** Returns whether there is a probe result for each of the given nodes. */

@@ -22,10 +22,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Handles a member with {@code joinAwaitsProbes} that is alone and has never been probed, while other nodes wait to
- * join. They cannot reach it, so they have no quorum. The member reports that. If the {@link AddressCheck} suspects its
- * address, and they are a majority, it also gives way: it leaves, and joins again after they have. It stays for a
- * single joiner, because neither of them can tell which is misconfigured. The first node of a cold start always stays.
+ * Handles a member that awaits probes, is alone and has never been probed, while other nodes wait to join. They cannot
+ * reach it, so they have no quorum. The member reports that. If the {@link AddressCheck} suspects its address, and they
+ * are a majority, it also gives way: it leaves, and joins again after they have. It stays for a single joiner, because
+ * neither of them can tell which is misconfigured. The first node of a cold start always stays.
  *
  * <p>If no node has joined after one failure timeout, the waiting nodes are unreachable too. The member then returns,
  * and does not give way to the same nodes again. They cannot take turns, because a failed check takes four failure

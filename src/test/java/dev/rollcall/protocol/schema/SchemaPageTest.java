@@ -54,7 +54,8 @@ class SchemaPageTest {
         elections.placement(E1), elections.placed(HOST, E1), elections.host(HOST), elections.vacated(1000, E1),
         elections.epochFloor(), elections.vacancies(), elections.vacancies(ActorKeys.groupOf(E1)),
         waiter(elections, E1, HOST), elections.wakeups(HOST).begin().concat(STAMP).concat(ActorKeys.encoded(E1)),
-        elections.woken(N1)))
+        elections.woken(N1), new Departures(keys, Layer.MEMBERSHIP).key(N1, 7),
+        new Departures(keys, Layer.ELECTIONS).key(N1, 7)))
         .collect(Collectors.toMap(Keys::describe, SchemaPageTest::hex));
     assertThat(actual).isEqualTo(shown);
   }
@@ -67,6 +68,7 @@ class SchemaPageTest {
     actual.put("number", hex(StoredNumber.encode(5)));
     actual.put("node record", hex(new NodeRecord(
         NodeState.ACTIVE, 7, "h:1", Optional.of(Duration.ofSeconds(10)), Tags.of(Map.of("rack", "r7"))).encode()));
+    actual.put("time", hex(Departures.encode(1000)));
     actual.put("heartbeat", hex(new Heartbeat(7, 258).encode()));
     actual.put("suspicion", hex(new Suspicion(8, new Heartbeat(7, 258)).encode()));
     actual.put("receipt", hex(new Receipt(new UUID(1, 2)).encode()));

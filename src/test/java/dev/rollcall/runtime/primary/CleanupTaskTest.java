@@ -91,18 +91,6 @@ class CleanupTaskTest {
 
   @Test
   @Tag("slow")
-  void a_new_primary_waits_a_full_retention_period_before_removing_a_failed_node() {
-    joinsAndDies();
-    n1.advance(FORGET_AFTER.dividedBy(2));
-    n1.driver().leave();
-    n1.advance(STEP);
-    ManualMember n3 = member("n3", FORGET_AFTER);
-    n3.driver().join();
-    assertThat(timeUntil(this::isForgotten, n3)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(SCAN).plus(STEP));
-  }
-
-  @Test
-  @Tag("slow")
   void a_reelected_primary_scans_for_obsolete_records_immediately() {
     joinsAndDies();
     n1.driver().leave();

@@ -36,7 +36,7 @@ final class Scenario {
   }
 
   private void membersJoin() {
-    view.say("Five members start and join, with one transaction each. The first becomes primary.");
+    view.say("Five members start. The first becomes primary, and the others join after a peer has probed them.");
     fleet.members().forEach(FleetMember::start);
     expect("all are members", this::allAreMembers);
     view.say("Each member gets an actor: a task that must run on only one node at a time.");

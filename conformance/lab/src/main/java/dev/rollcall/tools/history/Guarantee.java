@@ -14,15 +14,15 @@ public enum Guarantee {
   /** Two views with the same number have the same members. */
   MEMBERSHIP_CONSISTENCY(Kind.PROMISE),
   /**
-   * With peer probes, an election needs answers from a quorum. By default, a join and the removal of a failed node
-   * count each peer until its probe has failed.
+   * With peer probes, an election and a join need answers from a quorum. The removal of a failed node counts each
+   * peer until its probe has failed.
    */
   MINORITY_DECIDES_NOTHING(Kind.PROMISE),
   /** With peer probes, a member on the smaller side of a partition reports that after a lease. */
   MINORITY_IS_REPORTED(Kind.PROMISE),
   /**
-   * With {@code joinAwaitsProbes}, a node that no peer has reached for a lease stays out until the cluster has had no
-   * live member for four failure timeouts. If it joins alone, it gives way if two or more nodes return.
+   * With peer probes, a node that no peer has reached for a lease stays out until the cluster has had no live member
+   * for four failure timeouts. If it joins alone, it gives way if two or more nodes return.
    */
   UNREACHABLE_NODE_STAYS_OUT(Kind.PROMISE),
   /** A primary steps down if it reaches less than half of its quorum set. */

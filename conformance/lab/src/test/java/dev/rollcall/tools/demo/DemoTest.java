@@ -123,9 +123,9 @@ class DemoTest {
   @Tag("slow")
   void the_demo_shows_the_violations_caused_by_a_removed_guard() {
     assertThat(demo(WITHOUT_ALIVE, 1, Theme.PLAIN, Speed.FAST).playScript()).isFalse();
-    assertThat(shown()).containsPattern("(?m)^00:43!.*\\*v.*\\*v").contains("SPLIT BRAIN: n1, n2")
+    assertThat(shown()).containsPattern("(?m)^00:50!.*\\*v.*\\*v").contains("SPLIT BRAIN: n2, n3")
         .containsPattern("FAIL NoSplitBrain +[\\d,]+ of [\\d,]+ times")
-        .contains("00:42 NoSplitBrain: n1 and n2 both claim")
+        .contains("00:50 NoSplitBrain: n2 and n3 both claim")
         .doesNotContain("PT", "Record[", "Optional[");
     assertThat(demo(WITHOUT_ALIVE, 1, Theme.COLOURED, Speed.FAST).playRandom(Duration.ofMinutes(60))).isFalse();
     assertThat(shown()).contains("\u001b[1;31mFAIL \u001b[0mFailedMeansLeaseOver",

@@ -28,7 +28,7 @@ enum KeyUse {
 
   /** The key decides only when a member tries a step, and with which target. An action must not read it. */
   ADVICE(Kinds.FAILURES, Kinds.EVICTION, Kinds.AVAILABILITY, Kinds.REQUIRED, Kinds.ARRIVED, Kinds.VACATED,
-      Kinds.VACANCIES, Kinds.GROUP_VACANCIES, Kinds.WOKEN, Kinds.STRATEGY);
+      Kinds.VACANCIES, Kinds.GROUP_VACANCIES, Kinds.WOKEN, Kinds.STRATEGY, Kinds.PROBER, Kinds.DEPARTURE);
 
   @SuppressWarnings("ImmutableEnumChecker") // The set and its kinds are immutable.
   private final Set<KeyKind> listed;

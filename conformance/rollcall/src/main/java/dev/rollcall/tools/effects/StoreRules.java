@@ -39,7 +39,7 @@ final class StoreRules {
   private static final Set<KeyKind> PERMANENT = Set.of(Kinds.FORMAT, Kinds.RECEIPT, Kinds.AVAILABILITY, Kinds.REQUIRED,
       Kinds.VIEW_NUMBER, Kinds.PRIMARY, Kinds.INCARNATION, Kinds.HOST, Kinds.ARRIVED, Kinds.VACATED, Kinds.EPOCH_FLOOR,
       Kinds.VACANCIES, Kinds.GROUP_VACANCIES, Kinds.WAITER, Kinds.WAKEUP, Kinds.WOKEN, Kinds.JOURNAL,
-      Kinds.STRATEGY);
+      Kinds.STRATEGY, Kinds.PROBER, Kinds.DEPARTURE);
 
   private final SimulatedCluster cluster;
   private final Registry registry;

@@ -7,19 +7,16 @@ import dev.rollcall.Complaint.Code;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeState;
-import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Checks the health and the join of a node that its peers cannot reach, with fewer and more nodes than successors. */
 final class ProbeScenarios extends ClusterScript {
-  private static final Consumer<MemberBuilder> AWAITS_PROBES = builder -> builder.joinAwaitsProbes(true);
   private static final Duration LAPSE = FAILURE_TIMEOUT.multipliedBy(4);
   /** How long a joiner waits before a lone member that it cannot reach reacts. */
   private static final Duration PATIENCE = LEASE.plus(POLL.multipliedBy(3));
@@ -27,7 +24,7 @@ final class ProbeScenarios extends ClusterScript {
   @Checks(MINORITY_IS_REPORTED)
   void a_member_that_no_peer_reaches_reports_its_address_after_a_lease() {
     List<ScriptedMember> sound = probingMembers(oneOf(1, 3, 8));
-    ScriptedMember wrong = outsider();
+    ScriptedMember wrong = outsiderThatDoesNotAwaitProbes();
     partitionOneWay(sound, List.of(wrong));
     Duration beforeJoin = now();
     joined(wrong);
@@ -320,7 +317,11 @@ final class ProbeScenarios extends ClusterScript {
   }
 
   private ScriptedMember awaitingOutsider(FleetMember machine) {
-    return run().start(machine, WorkKind.LISTENER, AWAITS_PROBES);
+    return run().start(machine, WorkKind.LISTENER, builder -> {});
+  }
+
+  private ScriptedMember outsiderThatDoesNotAwaitProbes() {
+    return run().start(run().fleet().add(), WorkKind.LISTENER, builder -> builder.joinAwaitsProbes(false));
   }
 
   private static Condition reports(ScriptedMember member, Code code, String... parts) {

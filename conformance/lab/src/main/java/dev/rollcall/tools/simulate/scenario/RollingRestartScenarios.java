@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate.scenario;
 
 import static dev.rollcall.tools.history.Guarantee.NO_SPLIT_BRAIN;
 import static dev.rollcall.tools.history.Guarantee.SETTINGS_TAKE_EFFECT;
+import static dev.rollcall.tools.history.Guarantee.UNREACHABLE_NODE_STAYS_OUT;
 
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
@@ -9,6 +10,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ final class RollingRestartScenarios extends ClusterScript {
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
 
   /** The steps in which a running cluster adopts probes. */
-  private enum Probes { NONE, ANSWERING, SENDING, AWAITED }
+  private enum Probes { NONE, ANSWERING, SENDING }
 
   private record Setup(MembershipConfig config, MemberSettings settings, Probes probes) {}
 
@@ -43,8 +45,42 @@ final class RollingRestartScenarios extends ClusterScript {
 
   @Checks({SETTINGS_TAKE_EFFECT, NO_SPLIT_BRAIN})
   void failures_are_handled_in_time_while_a_rolling_restart_adds_or_removes_probes() {
-    int step = oneOf(1, 2, 3);
+    int step = oneOf(1, 2);
     rollEitherWay(with(Probes.values()[step - 1]), with(Probes.values()[step]));
+  }
+
+  /** With more nodes than successors, a member that sends probes does not monitor every joining node. */
+  @Checks({SETTINGS_TAKE_EFFECT, UNREACHABLE_NODE_STAYS_OUT})
+  void eight_nodes_begin_to_send_probes_in_either_order_and_then_keep_an_unreachable_node_out() {
+    List<ScriptedMember> all = new ArrayList<>();
+    for (int i = 1; i <= 8; i++) {
+      all.add(start(NodeId.of("n" + i), with(Probes.ANSWERING)));
+    }
+    if (oneOf(false, true)) {
+      Collections.reverse(all);
+    }
+
+    all.replaceAll(member -> restart(member, with(Probes.SENDING)));
+
+    ScriptedMember wrong = outsider();
+    partitionOneWay(all, List.of(wrong));
+    wrong.join();
+    keep(not(wrong.isInView()), PROBING);
+    heal(all, List.of(wrong));
+  }
+
+  @Checks(UNREACHABLE_NODE_STAYS_OUT)
+  void a_join_stops_awaiting_a_probe_when_its_predecessor_stops_sending_them() {
+    ScriptedMember n1 = start(NodeId.of("n1"), with(Probes.ANSWERING));
+    ScriptedMember n2 = start(NodeId.of("n2"), with(Probes.SENDING));
+    ScriptedMember n3 = outsider();
+    partitionOneWay(List.of(n2), List.of(n3));
+    n3.join();
+    keep(not(n3.isInView()), LEASE.plus(PROBING));
+
+    either(n2::leave, () -> restart(n2, with(Probes.ANSWERING)));
+
+    await(n3.isInView().and(n1.isPrimary()), PROBING);
   }
 
   private void rollEitherWay(Setup one, Setup other) {
@@ -64,6 +100,10 @@ final class RollingRestartScenarios extends ClusterScript {
     // A poll follows each heartbeat.
     nextHeartbeat(watcher);
     passRoundTrips(4);
+    return restart(member, setup);
+  }
+
+  private ScriptedMember restart(ScriptedMember member, Setup setup) {
     await(member.leave().succeeds());
     member.crash();
     return start(member.node(), setup);
@@ -96,10 +136,9 @@ final class RollingRestartScenarios extends ClusterScript {
     run().log("* " + node + " starts with " + setup);
     switch (setup.probes) {
       case NONE, ANSWERING -> fleet.network().disableProbes();
-      case SENDING, AWAITED -> fleet.network().enableProbes();
+      case SENDING -> fleet.network().enableProbes();
     }
     ScriptedMember member = run().start(fleet.add(node, setup.config, setup.settings), WorkKind.LISTENER, builder -> {
-      builder.joinAwaitsProbes(setup.probes == Probes.AWAITED);
       if (setup.probes == Probes.ANSWERING) {
         builder.probes(new AnsweringProbes());
       }

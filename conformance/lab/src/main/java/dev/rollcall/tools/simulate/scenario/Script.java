@@ -79,7 +79,8 @@ abstract class Script {
   }
 
   final ScriptedMember joined(ScriptedMember member) {
-    await(member.join().succeeds());
+    // A peer begins to probe the node after its next poll, and the node notices that in its own next poll.
+    await(member.join().succeeds(), member.process().joinAwaitsProbes() ? POLL.multipliedBy(3) : SOON);
     pass(MOMENT);
     return member;
   }

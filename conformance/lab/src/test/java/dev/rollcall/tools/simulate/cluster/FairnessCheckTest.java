@@ -41,7 +41,7 @@ class FairnessCheckTest {
   /** The states in which an action does not stay enabled beyond its bound, although its guards allow it, and why. */
   private static final Map<Omission, String> CANNOT_LAST = Map.of(
       new Omission("MarkNodeFailed", NodeState.JOINING),
-      "It needs a quorum, and then the node becomes Active. The option joinAwaitsProbes delays that by about the"
+      "It needs a quorum, and then the node becomes Active. The wait for a peer's probe delays that by about the"
           + " rule's bound, so ProbeScenarios checks this step",
       new Omission("PrimaryStepDown", NodeState.JOINING), NO_PRIMARY,
       new Omission("PrimaryStepDown", NodeState.LEAVING), NO_PRIMARY,

@@ -9,6 +9,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
+import dev.rollcall.protocol.Lease;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetInvariants;
@@ -144,13 +145,17 @@ class FleetActorsTest {
 
   @Test
   void a_member_that_was_paused_reports_a_health_issue_until_its_heartbeats_are_on_time_again() {
+    Lease before = n(3).process().lease();
+    assertThat(fleet.passUntil(() -> !n(3).process().lease().equals(before), MINUTE)).isPresent();
     n(3).pause();
     n(2).pause();
     fleet.time().pass(CONFIG.leaseDuration().minusSeconds(1));
     n(3).resume();
     fleet.time().pass(Duration.ofMillis(1));
     assertThat(n(3).api().state()).isEqualTo(NodeState.ACTIVE);
-    assertThat(n(3).api().health().complaints()).singleElement().asString().startsWith("PAUSED: paused for");
+    assertThat(n(3).api().health().complaints()).map(Object::toString).satisfiesExactly(
+        paused -> assertThat(paused).startsWith("PAUSED: paused for"),
+        late -> assertThat(late).startsWith("HEARTBEAT_LATE"));
     assertThat(n(3).api().health().isHealthy()).isFalse();
     fleet.time().pass(CONFIG.leaseDuration());
     assertThat(n(3).api().health().complaints()).isEmpty();

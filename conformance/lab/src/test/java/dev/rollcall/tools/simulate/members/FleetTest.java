@@ -61,7 +61,8 @@ class FleetTest {
   void three_members_join_and_the_first_becomes_primary() {
     started(3);
     assertThat(fleet.primary()).contains(fleet.members().get(0));
-    assertThat(events).containsOnlyOnce("0 n1: joined n1", "0 n3: joined n3");
+    assertThat(events).containsOnlyOnce("0 n1: joined n1").filteredOn(line -> line.endsWith(" n3: joined n3"))
+        .hasSize(1);
   }
 
   @Test

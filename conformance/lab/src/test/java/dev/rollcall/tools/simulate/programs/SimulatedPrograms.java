@@ -426,7 +426,7 @@ final class SimulatedPrograms implements AutoCloseable {
   }
 
   private static CompletableFuture<?> startAwaitingProbes(FleetMember member) {
-    member.launch(builder -> builder.joinAwaitsProbes(true));
+    member.launch(builder -> {});
     return member.rejoin();
   }
 

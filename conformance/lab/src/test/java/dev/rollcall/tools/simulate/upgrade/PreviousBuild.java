@@ -16,6 +16,7 @@ import dev.rollcall.protocol.PrimaryFence;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.runtime.MemberOptions;
 import dev.rollcall.runtime.Platform;
 import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.runtime.dispatch.Purpose;
@@ -51,6 +52,7 @@ final class PreviousBuild implements MemberBuild {
         "protocol.journal.Journal", journal -> journal == Journal.OFF ? constant("protocol.journal.Journal", "OFF")
             : call("protocol.journal.Journal", "keeping", Duration.ofDays(1)),
         "PlacementStrategy", this::previousStrategy,
+        "runtime.MemberOptions", options -> previousOptions((MemberOptions) options),
         "runtime.loop.Supervisor", current -> create("runtime.loop.Supervisor",
             (Consumer<Throwable>) ((Supervisor) current)::report)));
     this.toCurrent = toPrevious.back(PreviousBuild.class.getClassLoader(), Map.of(
@@ -76,6 +78,12 @@ final class PreviousBuild implements MemberBuild {
   private Object previousStrategy(Object strategy) {
     return strategy instanceof LeastLoaded ? create("LeastLoaded")
         : BuildBridge.unchecked(() -> toPrevious.as(loader.type("PlacementStrategy"), strategy));
+  }
+
+  private Object previousOptions(MemberOptions options) {
+    return create("runtime.MemberOptions", options.balances(),
+        options.requiredActors().stream().map(toPrevious::same).toList(), options.startTimeout(),
+        options.strictHandlerOrder(), options.joinAwaitsProbes().orElse(false), options.triesAgain(), options.jitter());
   }
 
   @Override

@@ -11,10 +11,15 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.LeastLoaded;
+import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
+import dev.rollcall.NodeState;
 import dev.rollcall.doctor.Defect;
 import dev.rollcall.doctor.Examination;
+import dev.rollcall.protocol.schema.Departures;
+import dev.rollcall.protocol.schema.Layer;
+import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.runtime.observer.ObserverDriver;
@@ -37,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -105,13 +111,8 @@ class UpgradeTest {
     Fleets.start(fleet, 3);
     fleet.members().forEach(member -> placeActors(member, 10));
     for (MemberBuild next : List.of(MemberActions.STANDARD, previous)) {
-      fleet.useBuilds((node, time) -> next);
       for (FleetMember member : fleet.members()) {
-        CompletableFuture<Void> left = member.leave();
-        await(fleet, "the member has left", left::isDone, polls(fleet, 3));
-        member.crash();
-        member.start();
-        awaitRecovery(fleet);
+        restart(fleet, member, next);
         assertThat(fleet.members().stream().mapToInt(m -> m.api().actors().count()).sum()).isEqualTo(30);
       }
     }
@@ -180,6 +181,70 @@ class UpgradeTest {
     assertThat(List.of(alone, sharing, upgraded)).map(member -> member.api().actors().count())
         .containsExactly(30, 15, 15);
     assertNoViolations(fleet);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void eight_nodes_begin_to_send_probes_while_they_are_upgraded(boolean isAscending) {
+    Fleet fleet = Fleets.checked(MembershipConfig.DEFAULT, false, 1);
+    fleet.useBuilds((node, time) -> previous);
+    Fleets.start(fleet, 8);
+    fleet.network().enableProbes();
+
+    for (int i = 1; i <= 8; i++) {
+      restart(fleet, fleet.node(isAscending ? i : 9 - i), MemberActions.STANDARD);
+    }
+
+    assertNoViolations(fleet);
+  }
+
+  @Test
+  void a_join_does_not_await_the_probe_of_a_node_that_was_rolled_back_and_sends_none() {
+    Fleet fleet = Fleets.checked(MembershipConfig.DEFAULT, true, 1);
+    Fleets.start(fleet, 2);
+    fleet.network().disableProbes();
+    restart(fleet, fleet.node(1), previous);
+    fleet.network().enableProbes();
+
+    restart(fleet, fleet.node(2), MemberActions.STANDARD);
+
+    assertThat(fleet.node(2).api().view().size()).isEqualTo(2);
+    assertNoViolations(fleet);
+  }
+
+  @Test
+  void a_node_that_returns_and_fails_during_a_rollback_begins_a_new_retention_period() {
+    Duration period = Duration.ofMinutes(8);
+    MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT).withForgetAfter(period);
+    Fleet fleet = Fleets.checked(MembershipConfig.DEFAULT, settings, true, 1);
+    Fleets.start(fleet, 2);
+    FleetMember guest = fleet.node(2);
+    Supplier<NodeState> state = () -> new Registry(fleet.store().snapshot(), fleet.keys()).state(guest.node());
+    guest.crash();
+    fleet.time().pass(period.dividedBy(2));
+    assertThat(fleet.store().snapshot().getRange(new Departures(fleet.keys(), Layer.MEMBERSHIP).range())).hasSize(1);
+
+    restart(fleet, fleet.node(1), previous);
+    assertThatPreviousToolsRead(fleet.store());
+    guest.start();
+    awaitRecovery(fleet);
+    guest.crash();
+    fleet.time().pass(period.dividedBy(2));
+    restart(fleet, fleet.node(1), MemberActions.STANDARD);
+
+    fleet.time().pass(period.dividedBy(2));
+    assertThat(state.get()).isEqualTo(NodeState.FAILED);
+    await(fleet, "the record is removed", () -> state.get() == NodeState.LEFT, period);
+    assertNoViolations(fleet);
+  }
+
+  private static void restart(Fleet fleet, FleetMember member, MemberBuild build) {
+    CompletableFuture<Void> left = member.leave();
+    await(fleet, "the member has left", left::isDone, polls(fleet, 3));
+    member.crash();
+    fleet.useBuilds((node, time) -> build);
+    member.start();
+    awaitRecovery(fleet);
   }
 
   @ParameterizedTest
