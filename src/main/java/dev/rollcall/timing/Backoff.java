@@ -1,6 +1,7 @@
 package dev.rollcall.timing;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
 /**
@@ -10,9 +11,12 @@ import java.util.function.DoubleSupplier;
  */
 public final class Backoff {
   private static final int MAX_DOUBLINGS = 30;
+  /** The upper limit of a saturating backoff grows to this multiple of the longest delay. */
+  private static final int SATURATION = 16;
 
   private final Duration first;
   private final Duration longest;
+  private final Duration highestLimit;
   private final DoubleSupplier random;
   private int failures;
 
@@ -24,9 +28,22 @@ public final class Backoff {
    * @param random returns numbers from 0 (inclusive) to 1 (exclusive)
    */
   public Backoff(Duration first, Duration longest, DoubleSupplier random) {
+    this(first, longest, longest, random);
+  }
+
+  private Backoff(Duration first, Duration longest, Duration highestLimit, DoubleSupplier random) {
     this.first = first;
     this.longest = longest;
+    this.highestLimit = highestLimit;
     this.random = random;
+  }
+
+  /**
+   * Returns a backoff whose delays converge on {@code longest}, instead of averaging half of it. For the same worst
+   * delay, a lasting failure is then retried half as often.
+   */
+  public static Backoff saturating(Duration first, Duration longest, DoubleSupplier random) {
+    return new Backoff(first, longest, longest.multipliedBy(SATURATION), random);
   }
 
   /** Returns the maximum backoff before a step is retried after a conflict: a tenth of the lease duration. */
@@ -36,9 +53,10 @@ public final class Backoff {
 
   /** Records a failure and returns the delay before the next attempt. */
   public Duration next() {
-    Duration limit = doubled(first, failures, longest);
+    Duration limit = doubled(first, failures, highestLimit);
     failures = Math.min(failures + 1, MAX_DOUBLINGS);
-    return Duration.ofNanos((long) (limit.toNanos() * random.getAsDouble()));
+    return Duration.ofNanos(
+        Math.min(longest.toNanos(), (long) (TimeUnit.NANOSECONDS.convert(limit) * random.getAsDouble())));
   }
 
   /**

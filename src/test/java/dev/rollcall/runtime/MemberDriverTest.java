@@ -414,7 +414,7 @@ class MemberDriverTest {
     });
     signalArrivals(n3);
     ManualMember.advance(LEASE.multipliedBy(10), n1, n2, n3);
-    assertThat(tries).as("once a poll in the end").hasSizeBetween(75, 90);
+    assertThat(tries).as("once a poll in the end").hasSizeBetween(45, 55);
     assertThat(n3.listener().events()).doesNotContain("leaseLost");
     link.onCall(call -> {});
     ManualMember.advance(LEASE.multipliedBy(4), n1, n2, n3);
@@ -450,6 +450,8 @@ class MemberDriverTest {
     n2.driver().leave();
     n2.advance(Duration.ofMillis(1));
     n3.advance(Duration.ofMillis(1));
+    assertThat(n3.driver().health().storeReachable()).as("only a heartbeat finds an outage").isTrue();
+    n3.advance(Duration.ofMillis(5));
     assertThat(n3.driver().health().storeReachable()).isFalse();
     link.heal();
     n3.advance(Duration.ofMillis(20));

@@ -92,7 +92,7 @@ class OutageDiagnosticsTest {
   }
 
   @Test
-  void a_read_outside_a_step_reports_the_reason() {
+  void the_heartbeat_after_a_failed_read_reports_the_reason_at_once() {
     ManualMember.join(n1);
     boolean[] hasCommitted = {false};
     link.tells(outcome -> {
@@ -102,7 +102,8 @@ class OutageDiagnosticsTest {
     // The poll that follows a heartbeat is the first call to fail.
     fails(LOCKED, call -> hasCommitted[0]);
     ManualMember.timeUntil(() -> failedCalls > 0, Duration.ofMillis(1), n1);
-    assertThat(storeIssue()).endsWith("call 1: " + LOCKED);
+    n1.advance(Duration.ofMillis(5));
+    assertThat(storeIssue()).endsWith(LOCKED);
   }
 
   @Test

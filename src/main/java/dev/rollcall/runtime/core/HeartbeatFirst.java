@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class HeartbeatFirst extends ForwardingStore {
   private volatile @Nullable Thread driver;
   private BooleanSupplier heartbeatIfDue = () -> false;
+  private long transactions;
 
   HeartbeatFirst(Store store) {
     super(store);
@@ -45,6 +46,7 @@ public final class HeartbeatFirst extends ForwardingStore {
     if (driver != caller) {
       return false;
     }
+    transactions++;
     // Prevent recursion: the heartbeat's own transactions must not trigger another heartbeat.
     driver = null;
     try {
@@ -52,6 +54,11 @@ public final class HeartbeatFirst extends ForwardingStore {
     } finally {
       driver = caller;
     }
+  }
+
+  /** Returns a count that grows whenever a task begins a transaction. Only the member's thread may call this. */
+  long transactions() {
+    return transactions;
   }
 
   @Override

@@ -12,7 +12,6 @@ import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.ReadSet;
-import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.timing.Backoff;
 import java.util.List;
@@ -98,11 +97,7 @@ public final class ProbeTask extends MemberTask {
     }
     if (deadline.isDue()) {
       deadline.in(settings.pollInterval());
-      try {
-        probe(peers());
-      } catch (StoreUnavailableException e) {
-        return deadline.left();
-      }
+      probe(peers());
     }
     return deadline.left();
   }

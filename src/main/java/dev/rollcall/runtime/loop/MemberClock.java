@@ -35,6 +35,10 @@ public record MemberClock(LongSupplier nanos, Duration longestBackoff, DoubleSup
     return new Backoff(FIRST_PAUSE, longest, random);
   }
 
+  public Backoff saturatingBackoff(Duration longest) {
+    return Backoff.saturating(FIRST_PAUSE, longest, random);
+  }
+
   /** Returns a random duration between 0.5 and 1.5 times the given one. */
   public Duration about(Duration time) {
     return time.dividedBy(2).plus(upTo(time));

@@ -29,7 +29,7 @@ public final class HeartbeatTask extends MemberTask {
 
   /** @param onRenewal called after each successful heartbeat */
   public HeartbeatTask(MemberContext member, ViewSync viewSync, Runnable onRenewal, SelfCheck selfCheck) {
-    super(member);
+    super(member, "the heartbeat", member.clock.backoff());
     this.selfCheck = selfCheck;
     this.viewSync = viewSync;
     this.onRenewal = onRenewal;
@@ -40,10 +40,9 @@ public final class HeartbeatTask extends MemberTask {
     return false;
   }
 
-  /** A failed heartbeat is an outage of the whole store. */
   @Override
-  protected boolean isOutageOfOwnKeys() {
-    return false;
+  protected boolean findsOutages() {
+    return true;
   }
 
   @Override
@@ -67,8 +66,8 @@ public final class HeartbeatTask extends MemberTask {
       deadline.now();
     }
     hadLease = hasLease;
-    if (!member.steps.isStoreReachable() && !isProbingStore) {
-      // Retry soon, because the other tasks stay suspended until a heartbeat succeeds.
+    if ((member.steps.takeDoubt() || !member.steps.isStoreReachable()) && !isProbingStore) {
+      // Send one soon. It shows whether a failed read was an outage, and resumes the tasks that an outage suspends.
       isProbingStore = true;
       failed = true;
       deadline.in(Duration.ofNanos(Math.min(deadline.left(), backoff.next().toNanos())));

@@ -38,7 +38,7 @@ public final class RecoverTask extends MemberTask {
   private final Deadline lossReported = clock.deadline();
 
   public RecoverTask(MemberContext member, ViewSync viewSync, RejoinDelay rejoinDelay) {
-    super(member);
+    super(member, "the membership data", member.clock.backoff());
     this.rejoinDelay = rejoinDelay;
     this.viewSync = viewSync;
   }
@@ -56,6 +56,12 @@ public final class RecoverTask extends MemberTask {
   @Override
   public boolean waitsForHeartbeat() {
     return false;
+  }
+
+  /** This is the first step of a rejoin, and an expelled process sends no heartbeats. */
+  @Override
+  protected boolean findsOutages() {
+    return true;
   }
 
   @Override

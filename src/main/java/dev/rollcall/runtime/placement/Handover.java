@@ -124,6 +124,8 @@ public final class Handover {
         member.log.info("hands over {} actors={}", member.logId(), moved.placements().size());
         limit.in(member.settings.pollInterval());
       }
+    } else if (outcome.equals(new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE))) {
+      done = true;
     } else {
       // NOT_PLACED_HERE means that an earlier commit with an unknown outcome succeeded in moving some of these
       // actors. Drop the batch; the final store scan finds the remaining actors.

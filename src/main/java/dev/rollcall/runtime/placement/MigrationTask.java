@@ -77,6 +77,12 @@ public final class MigrationTask extends MemberTask {
     return latest instanceof BatchResult.Refused refused && refused.reason() == Refusal.STORE_UNAVAILABLE;
   }
 
+  /** A batch takes two runs if the strategy does not answer at once. */
+  @Override
+  protected boolean hasCompletedAttempt() {
+    return !hasTimedOut();
+  }
+
   @Override
   public void addComplaints(List<Complaint> found) {
     placer.complaint().ifPresent(found::add);
@@ -147,7 +153,6 @@ public final class MigrationTask extends MemberTask {
       placer.begin(new PlacementBatch(restartDelay.ready(all), all.loads()), plan -> move(due, plan));
     } catch (StoreUnavailableException e) {
       batchEnded(0, "unknown", new BatchResult.Refused(Refusal.STORE_UNAVAILABLE));
-      placer.readFailed();
     }
   }
 
@@ -155,7 +160,6 @@ public final class MigrationTask extends MemberTask {
     try {
       committed(due, plan, placer.commit(plan, MigrateActors.class));
     } catch (StoreUnavailableException e) {
-      placer.readFailed();
       committed(due, plan, new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE));
     } catch (DamagedValueException e) {
       queue.foundDamage();

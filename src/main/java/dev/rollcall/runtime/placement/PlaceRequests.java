@@ -22,11 +22,11 @@ import dev.rollcall.runtime.dispatch.Reply;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.OwnershipTable;
+import dev.rollcall.runtime.ownership.RetryBudget;
 import dev.rollcall.runtime.ownership.UnderOwner;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -61,6 +61,7 @@ public final class PlaceRequests {
   private final Placer placer;
   private final Owner owner;
   private final OwnershipTable table;
+  private final RetryBudget.Share retries;
 
   @UnderOwner
   private final Queue<Request> waiting = new ArrayDeque<>();
@@ -74,6 +75,7 @@ public final class PlaceRequests {
     this.process = process;
     this.owner = member.owner;
     this.table = table;
+    this.retries = member.retries.newShare("the keys of actors that are to be placed");
     this.placer = new Placer(member, context, process);
   }
 
@@ -86,7 +88,7 @@ public final class PlaceRequests {
     boolean isAdmitted;
     /** Whether an earlier deactivation was still being retried when this attempt began. It would undo the placement. */
     boolean followsDeactivation;
-    final PlacementRetry retry = new PlacementRetry(member);
+    final RetryBudget.Share.Retry retry;
     /** The actor's placement before the latest attempt; null if it is damaged. */
     @Nullable
     PlacementRecord found;
@@ -100,6 +102,7 @@ public final class PlaceRequests {
     Request(ActorId actor, Reply<Placement> answer) {
       this.actor = actor;
       this.answer = answer;
+      this.retry = retries.newRetry(actor);
     }
 
     /**
@@ -136,6 +139,18 @@ public final class PlaceRequests {
 
   public void place(ActorId actor, Reply<Placement> answer) {
     owner.change(() -> add(new Request(actor, answer)));
+  }
+
+  /** Places an actor that the member requests again and again. If that keeps failing, each request is a retry. */
+  public void placeRequired(ActorId actor, Reply<Placement> answer) {
+    Request request = new Request(actor, answer);
+    owner.change(() -> {
+      if (retries.isRationed(actor)) {
+        schedule(request, Refusal.STORE_UNAVAILABLE);
+      } else {
+        add(request);
+      }
+    });
   }
 
   @UnderOwner
@@ -214,6 +229,7 @@ public final class PlaceRequests {
       if (request.contested != null && !request.contested.equals(loads)) {
         // Reset the attempt count: the request failed only because other placements competed for the node's capacity.
         request.tries = 0;
+        answered(request);
       }
       request.contested = target != null && plan.limits().covers(target) ? loads : null;
       if (request.followsDeactivation) {
@@ -221,6 +237,7 @@ public final class PlaceRequests {
       } else if (request.found == null) {
         member.dispatcher.workers.add(() -> answerDamaged(request));
       } else if (plan.failure(request.actor).isPresent()) {
+        answered(request);
         request.failWithBatch(plan.failure(request.actor).orElseThrow());
       } else if (target == null || request.placement().isPresent()) {
         answerWithoutStep(request, request.placement());
@@ -242,7 +259,8 @@ public final class PlaceRequests {
     }
   }
 
-  private static void answerWithoutStep(Request request, Optional<Placement> placed) {
+  private void answerWithoutStep(Request request, Optional<Placement> placed) {
+    answered(request);
     request.ifApplied = null;
     placed.ifPresentOrElse(request.answer::succeed, () -> request.refuse(Refusal.TARGET_NOT_ACTIVE));
   }
@@ -251,6 +269,7 @@ public final class PlaceRequests {
     if (result.thrown() != null) {
       request.fail(result.thrown());
     } else if (result.outcome() instanceof ActorOutcome.Performed performed) {
+      answered(request);
       request.answer.succeed(performed.placement(request.actor));
     } else if (result.outcome() instanceof ActorOutcome.OutcomeUnknown unknown) {
       request.ifApplied = unknown.ifApplied().get(request.actor);
@@ -277,26 +296,40 @@ public final class PlaceRequests {
     });
   }
 
+  private void answered(Request request) {
+    owner.change(() -> retries.succeeded(request.actor));
+  }
+
   private void retry(Request request, Refusal why) {
-    if (!TRANSIENT.contains(why) || !scheduleAttempt(request)) {
+    if (!TRANSIENT.contains(why) || !scheduleAttempt(request, why)) {
       request.refuse(why);
     }
   }
 
   private void retryAfterOutage(Request request) {
-    if (!scheduleAttempt(request)) {
+    if (!scheduleAttempt(request, Refusal.STORE_UNAVAILABLE)) {
       request.refuseWithBatch(Refusal.STORE_UNAVAILABLE);
     }
   }
 
-  /** Queues the request again after a backoff. Returns false if it has no attempt left. */
-  private boolean scheduleAttempt(Request request) {
-    if (!context.triesAgain.test(++request.tries)) {
-      return false;
-    }
-    request.retry.failed();
-    Duration pause = request.retry.delay();
-    owner.change(() -> owner.after(pause, () -> add(request)));
-    return true;
+  /** Records a failed attempt, and schedules the next. Returns false if the request has no attempt left. */
+  private boolean scheduleAttempt(Request request, Refusal why) {
+    boolean triesAgain = context.triesAgain.test(++request.tries);
+    owner.change(() -> {
+      retries.failed(request.actor, why == Refusal.STORE_UNAVAILABLE);
+      if (triesAgain) {
+        schedule(request, why);
+      }
+    });
+    return triesAgain;
+  }
+
+  /** @param why the refusal if the request waits too long for its turn */
+  @UnderOwner
+  private void schedule(Request request, Refusal why) {
+    request.retry.schedule(() -> add(request), () -> {
+      request.retry.cancel();
+      request.refuseWithBatch(why);
+    });
   }
 }

@@ -3,6 +3,7 @@ package dev.rollcall.runtime.placement;
 import dev.rollcall.ActorId;
 import dev.rollcall.Complaint;
 import dev.rollcall.Complaint.Code;
+import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorAction;
 import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.Limits;
@@ -15,6 +16,7 @@ import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.Store;
+import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * plan, and commits the plan. All sources retry in the same way:
  *
  * <ul>
- *   <li>A plan that fails in the store is never repeated. After a {@link PlacementRetry}, the source supplies the
+ *   <li>A plan that fails in the store is never repeated. After a backoff, the source supplies the
  *       candidates again, so that the strategy sees new loads.
  *   <li>An actor that the strategy {@linkplain PlacementPlan declines} waits for the source's next pass over its
  *       actors. The source continues with the others at once.
@@ -48,7 +50,9 @@ final class Placer {
   private final MemberContext member;
   private final PlacementContext context;
   private final Supplier<ProcessState> process;
-  private final PlacementRetry retry;
+  private final Backoff backoff;
+  /** When the source may supply candidates again after a commit that was not performed. */
+  private final Deadline retry;
   private volatile Call call =
       new Call(PlacementBatch.EMPTY, 0, CompletableFuture.completedFuture(PlacementPlan.none(PlacementBatch.EMPTY)));
   /** Receives the plan of the latest {@link #begin}; null once it has, or if the plan is no longer wanted. */
@@ -63,7 +67,8 @@ final class Placer {
     this.member = member;
     this.context = context;
     this.process = process;
-    this.retry = new PlacementRetry(member);
+    this.backoff = member.retryBackoff();
+    this.retry = member.clock.deadline();
   }
 
   private record Call(PlacementBatch batch, long sinceNanos, CompletableFuture<PlacementPlan> answer) {}
@@ -138,7 +143,10 @@ final class Placer {
 
   /** Returns the nanoseconds until the source may proceed. While the strategy runs, that takes a wake-up. */
   long left() {
-    return call.answer.isDone() ? retry.delay().toNanos() : Deadline.NEVER;
+    if (!call.answer.isDone()) {
+      return Deadline.NEVER;
+    }
+    return retry.isAhead() ? retry.left() : 0;
   }
 
   /** Passes a finished plan to its receiver, and returns whether there was one. */
@@ -179,20 +187,18 @@ final class Placer {
     hasFailedInPass = false;
   }
 
-  /** Moves all actors of the plan in one step, on this thread. Unless the step is performed, a backoff begins. */
+  /**
+   * Moves all actors of the plan in one step, on this thread. A conflict or an unknown outcome begins a backoff. If the
+   * store is unavailable, the caller decides when to try again.
+   */
   ActorOutcome commit(PlacementPlan plan, Class<? extends ActorAction> action) {
     ActorOutcome outcome = plan.commit(member.node, process.get(), context.actions.action(action));
     if (outcome instanceof ActorOutcome.Performed) {
-      retry.succeeded();
-    } else {
-      retry.failed();
+      backoff.reset();
+    } else if (!outcome.equals(new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE))) {
+      retry.in(backoff.next());
     }
     return outcome;
-  }
-
-  /** Begins a backoff, because a read has found the store unavailable. */
-  void readFailed() {
-    retry.failed();
   }
 
   /** Places each of the given actors of the plan in a step of its own, on request threads. Halves a failed group. */

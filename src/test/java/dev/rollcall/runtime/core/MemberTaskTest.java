@@ -24,7 +24,7 @@ class MemberTaskTest {
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
   private static final Duration SHORT = Duration.ofMillis(5);
 
-  private final RuntimeException anyFailure = new IllegalStateException("injected failure");
+  private RuntimeException anyFailure = new IllegalStateException("injected failure");
   private final ManualMember n1 = new ManualMember("n1", new MemoryStore());
   private final MemberContext context = n1.core();
   private final List<Throwable> reasons = new ArrayList<>();
@@ -40,6 +40,7 @@ class MemberTaskTest {
     @Override
     protected long run() {
       tries++;
+      member.node.begin().close();
       if (failure != null) {
         throw failure;
       }
@@ -111,18 +112,28 @@ class MemberTaskTest {
   }
 
   @Test
-  void an_unavailable_store_does_not_count_as_a_task_failure() {
-    failure = StoreUnavailableException.withoutStackTrace("injected failure");
-    assertThat(task.runGuarded()).isZero();
+  void a_failed_read_belongs_to_its_task_and_only_asks_for_one_early_heartbeat() {
+    readFails();
+
     assertThat(reasons).isEmpty();
-    assertThat(context.steps.isStoreReachable()).isFalse();
+    assertThat(task.isFailing()).isTrue();
+    assertThat(context.steps.isStoreReachable()).isTrue();
+    assertThat(context.steps.takeDoubt()).isTrue();
+    readFails();
+    assertThat(context.steps.takeDoubt()).isFalse();
   }
 
-  /** Fails one read, lets the store answer as it would a heartbeat, and returns the time until the task runs again. */
+  @Test
+  void exceptions_and_failed_reads_share_one_backoff() {
+    failsUntilPausesAreLong();
+
+    assertThat(readFails()).isGreaterThanOrEqualTo(POLL.dividedBy(2));
+  }
+
+  /** Fails one read, and returns the time until the task runs again. */
   private Duration readFails() {
     failure = StoreUnavailableException.withoutStackTrace("injected failure");
     task.runGuarded();
-    context.steps.storeAnswered();
     int before = tries;
     Duration pause = Duration.ofNanos(task.runGuarded());
     assertThat(tries).as("it is not time yet").isEqualTo(before);
@@ -131,7 +142,7 @@ class MemberTaskTest {
   }
 
   @Test
-  void a_task_whose_reads_keep_failing_backs_off_although_the_store_answers_in_between() {
+  void a_task_whose_reads_keep_failing_backs_off() {
     assertThat(readFails()).isLessThan(SHORT);
     assertThat(Stream.generate(this::readFails).limit(20).max(Duration::compareTo).orElseThrow())
         .isBetween(POLL.dividedBy(2), POLL);
@@ -145,28 +156,54 @@ class MemberTaskTest {
   }
 
   @Test
-  void a_task_resumes_at_once_after_each_outage_in_which_the_heartbeat_has_failed_too() {
-    StoreUnavailableException outage = StoreUnavailableException.withoutStackTrace("injected failure");
-    failure = outage;
-    for (int expected = 1; expected <= 20; expected++) {
-      task.runGuarded();
-      assertThat(tries).isEqualTo(expected);
-      context.steps.storeFailed(outage);
-      context.steps.storeAnswered();
-    }
+  void the_end_of_an_outage_resets_the_backoff() {
+    failsUntilPausesAreLong();
+    task.runGuarded();
+
+    task.outageEnded();
+
+    assertThat(readFails()).isLessThan(SHORT);
   }
 
   @Test
-  void a_task_backs_off_although_another_task_finds_the_next_outage_before_it_runs_again() {
-    StoreUnavailableException outage = StoreUnavailableException.withoutStackTrace("injected failure");
-    failure = outage;
-    task.runGuarded();
-    context.steps.storeAnswered();
-    context.steps.storeFailed(outage);
-    context.steps.storeAnswered();
+  void a_failed_read_during_an_outage_says_nothing_about_the_keys_of_the_task() {
+    failure = StoreUnavailableException.withoutStackTrace("injected failure");
+    context.steps.storeFailed((StoreUnavailableException) failure);
 
-    assertThat(task.runGuarded()).isPositive();
-    assertThat(tries).isOne();
+    task.runGuarded();
+
+    assertThat(task.isFailing()).isFalse();
+  }
+
+  @Test
+  void keys_are_unreadable_only_if_every_use_of_the_store_has_failed_for_a_failure_timeout() {
+    Duration timeout = ManualMember.CONFIG.failureTimeout();
+    for (long began = context.clock.now(); context.clock.since(began).compareTo(timeout.multipliedBy(3)) < 0;) {
+      readFails();
+      readFails();
+      failure = null;
+      context.heartbeatFirst.during(task, () -> false);
+      assertThat(task.unreadable()).as("as on a lossy link").isEmpty();
+    }
+
+    long began = context.clock.now();
+    while (task.unreadable().isEmpty()) {
+      assertThat(context.clock.since(began)).isLessThan(timeout);
+      readFails();
+    }
+    assertThat(context.clock.since(began)).isGreaterThanOrEqualTo(timeout);
+  }
+
+  @Test
+  void after_a_failed_shared_poll_a_task_runs_its_check_alone_and_owns_the_failure() {
+    anyFailure = StoreUnavailableException.withoutStackTrace("injected failure");
+
+    task.sharedPollFailed();
+    assertThat(task.sharedPollGuarded()).isEmpty();
+    task.runGuarded();
+
+    assertThat(task.isFailing()).isTrue();
+    assertThat(task.sharedPollGuarded()).isEmpty();
   }
 
   @Test
@@ -174,7 +211,6 @@ class MemberTaskTest {
     waitsForHeartbeat = false;
     failure = StoreUnavailableException.withoutStackTrace("injected failure");
     task.runGuarded();
-    context.steps.storeAnswered();
     failure = null;
 
     Duration pause = Duration.ofNanos(task.runGuarded());
@@ -221,14 +257,14 @@ class MemberTaskTest {
   }
 
   @Test
-  void health_reports_an_unreachable_store_as_soon_as_a_call_exceeds_the_step_timeout() {
+  void health_reports_an_unreachable_store_once_a_call_exceeds_twice_the_step_timeout() {
     HookedLink link = new HookedLink(new MemoryStore());
     ManualMember n2 = new ManualMember("n2", link);
     ManualMember.join(n2);
     List<Boolean> reachable = new ArrayList<>();
     link.onCall(call -> {
       link.onCall(next -> {});
-      n2.pauseFor(ManualMember.CONFIG.stepTimeout());
+      n2.pauseFor(ManualMember.CONFIG.stepTimeout().multipliedBy(2));
       reachable.add(n2.driver().health().storeReachable());
       n2.pauseFor(Duration.ofMillis(1));
       reachable.add(n2.driver().health().storeReachable());

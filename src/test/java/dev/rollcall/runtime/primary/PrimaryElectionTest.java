@@ -492,8 +492,8 @@ class PrimaryElectionTest {
     ManualMember.timeUntil(() -> conflicts.get() > 0, TICK, n2);
     conflicts.set(0);
     n2.advance(POLL);
-    assertThat(conflicts.get()).as("a few in a slot").isBetween(1, 5 * (int) POLL.dividedBy(SLOT));
+    assertThat(conflicts.get()).as("exponential backoff").isBetween(1, 20);
     link.onCall(call -> {});
-    assertThat(timeUntilPrimary(n2)).isLessThanOrEqualTo(SLOT);
+    assertThat(timeUntilPrimary(n2)).isLessThanOrEqualTo(POLL);
   }
 }

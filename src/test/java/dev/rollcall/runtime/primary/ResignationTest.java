@@ -143,8 +143,8 @@ class ResignationTest {
     assertThat(resigned).isNotDone();
     assertThat(isPrimary(n1)).as("its lease is valid").isTrue();
     assertThat(n1.recordedMetrics()).filteredOn(line -> line.startsWith("PrimaryResign"))
-        .as("only heartbeats are retried")
-        .hasSize(1);
+        .as("only heartbeats are retried once one has found the outage")
+        .hasSizeBetween(1, 2);
     link.heal();
     ManualMember.advance(Backoff.longestFor(ManualMember.CONFIG.leaseDuration()).plus(SLOT.multipliedBy(2)), n1, n2);
     assertThat(resigned).isCompleted();

@@ -1,0 +1,279 @@
+package dev.rollcall.runtime.ownership;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.timing.Backoff;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's one budget for retrying transactions on locks, elections and actors, so that its load on a failing store
+ * does not grow with the number of names.
+ *
+ * <p>A name that has failed three times in a row is <em>rationed</em>: its retries wait for a turn. Turns follow each
+ * other with exponential backoff, up to a poll interval. They rotate among the {@linkplain Share kinds of work}, and
+ * among the names of each kind. All waiting names are released when a rationed name succeeds, or an outage ends. The
+ * success of any other name shows nothing about their keys.
+ *
+ * <p>TLA+: none; this only delays retries.
+ */
+@UnderOwner
+public final class RetryBudget {
+  private static final int FREE_ATTEMPTS = 3;
+  private static final Duration FREE_PAUSE = Duration.ofMillis(5);
+  private static final Duration FIRST_TURN = Duration.ofMillis(20);
+  /** A name is forgotten if it has neither failed nor waited for this many poll intervals. */
+  private static final int QUIET_POLLS = 3;
+
+  private final Owner owner;
+  private final Duration poll;
+  private final Duration failureTimeout;
+  private final DoubleSupplier random;
+  private final Backoff pace;
+  /** In the order of their next turns. */
+  private final List<Share> shares = new ArrayList<>();
+  /** Ends the pause between two turns; null if the next name that waits may go at once. */
+  private Owner.@Nullable Timer nextTurn;
+  /** The name whose turn has not ended yet. */
+  private @Nullable Failing current;
+  private Owner.@Nullable Timer sweep;
+
+  /** A name whose latest attempt has failed. */
+  private static final class Failing {
+    private final ActorId name;
+    private final List<Share.Retry> waiting = new ArrayList<>(1);
+    private int failures;
+    /** Since when every attempt has found the store unavailable; null if the latest one failed for another reason. */
+    private @Nullable Long unreadableSinceNanos;
+    private long activeNanos;
+
+    Failing(ActorId name) {
+      this.name = name;
+    }
+
+    boolean isRationed() {
+      return failures >= FREE_ATTEMPTS;
+    }
+  }
+
+  public RetryBudget(Owner owner, Duration pollInterval, Duration failureTimeout, DoubleSupplier random) {
+    this.owner = owner;
+    this.poll = pollInterval;
+    this.failureTimeout = failureTimeout;
+    this.random = random;
+    this.pace = Backoff.saturating(FIRST_TURN, pollInterval, random);
+  }
+
+  /** @param subject what this kind of work reads, for the health issue that reports it as unreadable */
+  @UnderOwner(false)
+  public Share newShare(String subject) {
+    Share share = new Share(subject);
+    owner.read(() -> shares.add(share));
+    return share;
+  }
+
+  /** Releases all waiting names and forgets their failures, because the whole store was unavailable. */
+  public void outageEnded() {
+    releaseAll();
+    shares.forEach(share -> share.failing.clear());
+  }
+
+  /** Describes each kind of work that has found the keys of some name unreadable for a failure timeout. */
+  public List<String> unreadable() {
+    return shares.stream().flatMap(share -> share.unreadable().stream()).sorted().toList();
+  }
+
+  private void releaseAll() {
+    pace.reset();
+    current = null;
+    Optional.ofNullable(nextTurn).ifPresent(Owner.Timer::cancel);
+    nextTurn = null;
+    shares.forEach(share -> share.failing.values().forEach(this::release));
+  }
+
+  private void release(Failing name) {
+    List.copyOf(name.waiting).forEach(retry -> retry.startIn(Duration.ZERO));
+  }
+
+  private void scheduleTurn(Duration pause) {
+    Optional.ofNullable(nextTurn).ifPresent(Owner.Timer::cancel);
+    nextTurn = owner.after(pause, this::grantTurn);
+  }
+
+  private void grantTurn() {
+    nextTurn = null;
+    current = null;
+    for (int i = 0; i < shares.size() && current == null; i++) {
+      Collections.rotate(shares, -1);
+      current = shares.get(0).takeNext();
+    }
+    if (current != null) {
+      release(current);
+      // The pause begins when the attempt has failed. This timer only covers a turn that reports no result.
+      scheduleTurn(poll.multipliedBy(2));
+    }
+  }
+
+  private boolean isQuiet(Failing name) {
+    return name.waiting.isEmpty() && owner.nanos() - name.activeNanos > poll.multipliedBy(QUIET_POLLS).toNanos();
+  }
+
+  private void scheduleSweep() {
+    if (sweep == null) {
+      sweep = owner.after(poll.multipliedBy(QUIET_POLLS), this::forgetQuietNames);
+    }
+  }
+
+  private void forgetQuietNames() {
+    sweep = null;
+    shares.forEach(share -> share.failing.values().removeIf(this::isQuiet));
+    if (shares.stream().allMatch(share -> share.failing.isEmpty())) {
+      pace.reset();
+    } else {
+      scheduleSweep();
+    }
+  }
+
+  /** The names of one kind of work. Its owner reports the result of each attempt before it schedules a retry. */
+  public final class Share {
+    private final String subject;
+    /** In the order of their next turns. */
+    private final Map<ActorId, Failing> failing = new LinkedHashMap<>();
+    /** The name that has most recently been found unreadable for a failure timeout. */
+    private @Nullable Failing reported;
+
+    private Share(String subject) {
+      this.subject = subject;
+    }
+
+    /** Returns a handle for the retries of one piece of work on this name. */
+    @UnderOwner(false)
+    public Retry newRetry(ActorId name) {
+      return new Retry(name);
+    }
+
+    public boolean isRationed(ActorId name) {
+      Failing known = failing.get(name);
+      return known != null && known.isRationed();
+    }
+
+    /** Records an attempt that needs no retry. That includes a refusal, such as for a lock that is held. */
+    public void succeeded(ActorId name) {
+      if (isRationed(name)) {
+        releaseAll();
+      }
+      failing.remove(name);
+    }
+
+    /** @param isUnreadable whether the store was unavailable, as opposed to a conflict or an unknown outcome */
+    public void failed(ActorId name, boolean isUnreadable) {
+      Failing known = failing.computeIfAbsent(name, Failing::new);
+      known.failures = Math.min(known.failures + 1, FREE_ATTEMPTS);
+      known.activeNanos = owner.nanos();
+      if (!isUnreadable) {
+        known.unreadableSinceNanos = null;
+      } else if (known.unreadableSinceNanos == null) {
+        known.unreadableSinceNanos = known.activeNanos;
+      } else if (known.isRationed() && known.activeNanos - known.unreadableSinceNanos >= failureTimeout.toNanos()) {
+        reported = known;
+      }
+      if (known == current || (known.isRationed() && nextTurn == null)) {
+        current = null;
+        scheduleTurn(pace.next());
+      }
+      scheduleSweep();
+    }
+
+    /** Returns the first name that waits, and moves it to the end of the line. */
+    private @Nullable Failing takeNext() {
+      Failing next = failing.values().stream().filter(name -> !name.waiting.isEmpty()).findFirst().orElse(null);
+      if (next != null) {
+        failing.remove(next.name);
+        failing.put(next.name, next);
+      }
+      return next;
+    }
+
+    private Optional<String> unreadable() {
+      return Optional.ofNullable(reported)
+          .filter(name -> failing.get(name.name) == name && name.unreadableSinceNanos != null && !isQuiet(name))
+          .map(any -> subject);
+    }
+
+    /** Schedules the retries of one piece of work, one at a time. */
+    public final class Retry {
+      private final ActorId name;
+      @UnderOwner
+      private Runnable attempt = () -> {};
+      private Owner.@Nullable Timer timer;
+      /** The name's entry while this retry waits for a turn; otherwise null. */
+      private @Nullable Failing queuedAt;
+      private long queuedNanos;
+      private long waitedNanos;
+
+      private Retry(ActorId name) {
+        this.name = name;
+      }
+
+      /** Runs the next attempt after a short pause or, if the name is rationed, in its turn. */
+      public void schedule(@UnderOwner Runnable next) {
+        cancel();
+        attempt = next;
+        Failing known = failing.get(name);
+        if (known == null || !known.isRationed()) {
+          long limit = FREE_PAUSE.toNanos() * (known == null ? 1 : known.failures);
+          startIn(Duration.ofNanos((long) (limit * random.getAsDouble())));
+          return;
+        }
+        known.waiting.add(this);
+        queuedAt = known;
+        queuedNanos = owner.nanos();
+        if (nextTurn == null) {
+          grantTurn();
+        }
+      }
+
+      /**
+       * Schedules the next attempt of a request that a caller awaits.
+       *
+       * @param onOverdue runs once this work has waited for turns for a poll interval in total. The retry stays
+       *     scheduled unless it is cancelled
+       */
+      public void schedule(@UnderOwner Runnable next, @UnderOwner Runnable onOverdue) {
+        schedule(next);
+        if (isWaiting()) {
+          timer = owner.after(poll.minusNanos(waitedNanos), onOverdue);
+        }
+      }
+
+      /** Returns whether this retry waits for a turn. */
+      public boolean isWaiting() {
+        return queuedAt != null;
+      }
+
+      public void cancel() {
+        if (timer != null) {
+          timer.cancel();
+          timer = null;
+        }
+        if (queuedAt != null) {
+          queuedAt.waiting.remove(this);
+          queuedAt.activeNanos = owner.nanos();
+          waitedNanos += queuedAt.activeNanos - queuedNanos;
+          queuedAt = null;
+        }
+      }
+
+      private void startIn(Duration pause) {
+        cancel();
+        timer = owner.after(pause, attempt);
+      }
+    }
+  }
+}
