@@ -20,6 +20,7 @@ import dev.rollcall.store.Transaction;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,6 +72,16 @@ public final class PlacementView {
     actors.forEach(actor -> found.computeIfAbsent(actor,
         any -> registry.<@Nullable PlacementRecord>readable(() -> placements.placement(actor), null)));
     return found;
+  }
+
+  /** Returns why one of the {@link #placements} was left out; empty if it was not. */
+  public Optional<DamagedValueException> damageOf(ActorId actor) {
+    try {
+      placements.placement(actor);
+      return Optional.empty();
+    } catch (DamagedValueException e) {
+      return Optional.of(e);
+    }
   }
 
   /** Returns a batch of the process's actors, starting after the given one, or at the first if that is null. */

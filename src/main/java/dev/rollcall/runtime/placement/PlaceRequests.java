@@ -4,6 +4,7 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Complaint;
+import dev.rollcall.DamagedValueException;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
@@ -92,6 +93,8 @@ public final class PlaceRequests {
     /** The actor's placement before the latest attempt; null if it is damaged. */
     @Nullable
     PlacementRecord found;
+    @Nullable
+    DamagedValueException damage;
     /** The placement that may have been written, if a commit had an unknown outcome; otherwise null. */
     @Nullable
     PlacementRecord ifApplied;
@@ -210,7 +213,10 @@ public final class PlaceRequests {
 
   private PlacementBatch unhosted(List<Request> batch, PlacementView view) {
     Map<ActorId, PlacementRecord> found = view.placements(batch.stream().map(request -> request.actor).toList());
-    batch.forEach(request -> request.found = found.get(request.actor));
+    for (Request request : batch) {
+      request.found = found.get(request.actor);
+      request.damage = request.found == null ? view.damageOf(request.actor).orElseThrow() : null;
+    }
     ActorHost nowhere = new ActorHost(member.self, ActorHost.RELEASED);
     return view.stopped(found.entrySet().stream().filter(entry -> entry.getValue().isVacant())
         .map(entry -> new MigrationCandidate(entry.getKey(), nowhere)).toList());
@@ -234,8 +240,8 @@ public final class PlaceRequests {
       request.contested = target != null && plan.limits().covers(target) ? loads : null;
       if (request.followsDeactivation) {
         retry(request, Refusal.CONFLICT);
-      } else if (request.found == null) {
-        member.dispatcher.workers.add(() -> answerDamaged(request));
+      } else if (request.damage != null) {
+        request.failWithBatch(request.damage);
       } else if (plan.failure(request.actor).isPresent()) {
         answered(request);
         request.failWithBatch(plan.failure(request.actor).orElseThrow());
@@ -250,15 +256,6 @@ public final class PlaceRequests {
         .getOrDefault(actor, List.of()).forEach(request -> conclude(request, store, result)));
   }
 
-  /** Reads a damaged placement again, so that the request fails with the exception that names the key. */
-  private void answerDamaged(Request request) {
-    try {
-      answerWithoutStep(request, context.directory.locate(request.actor));
-    } catch (Throwable e) {
-      request.fail(e);
-    }
-  }
-
   private void answerWithoutStep(Request request, Optional<Placement> placed) {
     answered(request);
     request.ifApplied = null;
@@ -267,6 +264,7 @@ public final class PlaceRequests {
 
   private void conclude(Request request, Store store, StepGroup.Result result) {
     if (result.thrown() != null) {
+      owner.change(() -> retries.failed(request.actor, false));
       request.fail(result.thrown());
     } else if (result.outcome() instanceof ActorOutcome.Performed performed) {
       answered(request);
