@@ -35,6 +35,7 @@ public final class RetryBudget {
   private final Duration poll;
   private final Duration failureTimeout;
   private final DoubleSupplier random;
+  private final Runnable doubtStore;
   private final Backoff pace;
   /** In the order of their next turns. */
   private final List<Share> shares = new ArrayList<>();
@@ -43,6 +44,8 @@ public final class RetryBudget {
   /** The name whose turn has not ended yet. */
   private @Nullable Failing current;
   private Owner.@Nullable Timer sweep;
+  /** Whether a heartbeat was asked for since the pace was last reset. */
+  private boolean hasDoubted;
 
   /** A name whose latest attempt has failed. */
   private static final class Failing {
@@ -62,7 +65,10 @@ public final class RetryBudget {
     }
   }
 
-  public RetryBudget(Owner owner, Duration pollInterval, Duration failureTimeout, DoubleSupplier random) {
+  /** @param doubtStore asks for an early heartbeat, whose retries end an outage sooner than turns would */
+  public RetryBudget(
+      Owner owner, Duration pollInterval, Duration failureTimeout, DoubleSupplier random, Runnable doubtStore) {
+    this.doubtStore = doubtStore;
     this.owner = owner;
     this.poll = pollInterval;
     this.failureTimeout = failureTimeout;
@@ -90,11 +96,16 @@ public final class RetryBudget {
   }
 
   private void releaseAll() {
-    pace.reset();
+    resetPace();
     current = null;
     Optional.ofNullable(nextTurn).ifPresent(Owner.Timer::cancel);
     nextTurn = null;
     shares.forEach(share -> share.failing.values().forEach(this::release));
+  }
+
+  private void resetPace() {
+    pace.reset();
+    hasDoubted = false;
   }
 
   private void release(Failing name) {
@@ -134,7 +145,7 @@ public final class RetryBudget {
     sweep = null;
     shares.forEach(share -> share.failing.values().removeIf(this::isQuiet));
     if (shares.stream().allMatch(share -> share.failing.isEmpty())) {
-      pace.reset();
+      resetPace();
     } else {
       scheduleSweep();
     }
@@ -182,6 +193,10 @@ public final class RetryBudget {
         known.unreadableSinceNanos = known.activeNanos;
       } else if (known.isRationed() && known.activeNanos - known.unreadableSinceNanos >= failureTimeout.toNanos()) {
         reported = known;
+      }
+      if (isUnreadable && known.isRationed() && !hasDoubted) {
+        hasDoubted = true;
+        owner.later(doubtStore);
       }
       if (known == current || (known.isRationed() && nextTurn == null)) {
         current = null;

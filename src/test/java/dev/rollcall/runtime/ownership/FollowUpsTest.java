@@ -17,7 +17,7 @@ class FollowUpsTest {
   private final Owner owner = new Owner(() -> new ClockReading(0, 0), () -> {}, null, failure -> {});
   private final OwnershipTable table = new OwnershipTable(owner, MemberStatus.Kind.ELECTION, new Resigning(),
       new OwnershipTable.Timing(Duration.ZERO, attempts -> false),
-      new RetryBudget(owner, Duration.ZERO, Duration.ZERO, () -> 0).newShare("nothing"));
+      new RetryBudget(owner, Duration.ZERO, Duration.ZERO, () -> 0, () -> {}).newShare("nothing"));
 
   /** Answers a campaign with a resignation. */
   private final class Resigning implements Policy {

@@ -20,8 +20,9 @@ class RetryBudgetTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private long nanos;
+  private int earlyHeartbeats;
   private final Owner owner = new Owner(() -> new ClockReading(nanos, 0), () -> {}, null, failure -> {});
-  private final RetryBudget budget = new RetryBudget(owner, POLL, TIMEOUT, () -> 0.5);
+  private final RetryBudget budget = new RetryBudget(owner, POLL, TIMEOUT, () -> 0.5, () -> earlyHeartbeats++);
   private final RetryBudget.Share locks = budget.newShare("locks");
   private final RetryBudget.Share actors = budget.newShare("actors");
   private final Set<String> unreadable = new HashSet<>();
@@ -68,6 +69,18 @@ class RetryBudgetTest {
     pass(MINUTE);
 
     assertThat(attempts).hasSize((int) MINUTE.dividedBy(POLL));
+  }
+
+  @Test
+  void each_series_of_failures_asks_for_one_early_heartbeat() {
+    fail(locks, "lock-", 30);
+    assertThat(earlyHeartbeats).isOne();
+    unreadable.clear();
+    pass(POLL);
+
+    fail(actors, "actor-", 30);
+
+    assertThat(earlyHeartbeats).isEqualTo(2);
   }
 
   @Test
