@@ -84,12 +84,16 @@ class MemberChangesTest {
     assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2");
   }
 
-  @Test
-  void a_dead_node_removed_by_an_operator_is_reported_as_failed() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_dead_node_removed_by_an_operator_is_reported_as_failed(boolean missesChangeLog) {
     ManualMember operator = new ManualMember("n2", store);
     DeadNodeRemoval removal = new DeadNodeRemoval(operator.context());
     for (int i = 0; i < 100 && removal.advance().record().isPresent(); i++) {
       operator.pauseFor(POLL);
+    }
+    if (missesChangeLog) {
+      StoreFixture.commit(store, transaction -> transaction.clearRange(KEYS.changes()));
     }
     n1.advance(SOON);
     assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2");
