@@ -145,6 +145,26 @@ class ActorFactoryTest {
   }
 
   @Test
+  void a_closed_worker_is_fenced_off_even_if_a_second_expiry_cancels_the_start_of_its_successor() {
+    n1.advanceUntilDone(actors.activate(CART));
+    areClosesHeld = true;
+    expireLease();
+    regainLease();
+    try (Transaction early = checkedWrite(fences.get(0))) {
+      link.cut();
+      dueCloses.remove().run();
+      expireLease();
+      assertThat(calls).containsExactly("open 1", "close 1");
+
+      link.heal();
+      ManualMember.timeUntil(() -> calls.size() == 3, STEP, n1);
+
+      assertThat(calls).endsWith("open 1");
+      assertThat(early.tryCommit()).isInstanceOf(CommitOutcome.Conflict.class);
+    }
+  }
+
+  @Test
   void an_actor_gets_a_new_worker_after_a_lease_is_regained_only_once_its_old_worker_has_closed() {
     n1.advanceUntilDone(actors.activate(CART));
     areClosesHeld = true;
