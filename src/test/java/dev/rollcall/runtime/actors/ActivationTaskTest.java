@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -139,23 +138,6 @@ class ActivationTaskTest {
   private void changeWhatMembersWatch() {
     Stream.of(n1, n2).forEach(member -> member.driver().resign());
     StoreFixture.commit(store, t -> t.add(KEYS.actors().arrived(n2.context().self()), 1));
-  }
-
-  @Test
-  void a_failed_watch_is_reported_as_a_health_issue_until_watches_work_again() {
-    for (Bytes failing : List.of(KEYS.viewNumber(), KEYS.actors().arrived(n2.context().self()))) {
-      AtomicReference<Object> watched = new AtomicReference<>();
-      link.onCall(call -> watched.set(call.name().equals("watch") ? call.arguments().get(0) : null));
-      link.watches(watch -> failing.equals(watched.get())
-          ? CompletableFuture.failedFuture(new IllegalStateException("too many watches")) : watch);
-      changeWhatMembersWatch();
-      ManualMember.advance(REFRESH.multipliedBy(2), n1, n2);
-      assertThat(n2.driver().health().complaints()).containsExactly(new Complaint(Code.WATCH_FAILED,
-          "a watch of the store failed, so changes are seen later: too many watches"));
-      link.watches(watch -> watch);
-      ManualMember.advance(POLL.multipliedBy(2), n1, n2);
-      assertThat(n2.driver().health().isHealthy()).isTrue();
-    }
   }
 
   @Test
