@@ -49,6 +49,15 @@ public enum Guarantee {
   /** After a store call has thrown something unexpected, the member recovers, or reports that it needs a restart. */
   RECOVERS_OR_NEEDS_RESTART(Kind.PROMISE),
 
+  // When a part of the store fails
+  /** Unreadable keys delay the failover of a role that does not need them by at most two leases. */
+  READABLE_ROLES_FAIL_OVER(Kind.PROMISE),
+  /**
+   * While one kind of key has a fault, a member runs at most five times its idle transactions, however many names are
+   * affected. First attempts and failed heartbeats do not count.
+   */
+  RETRIES_BACK_OFF(Kind.PROMISE),
+
   // Migration
   /** At most one member runs an actor under a valid lease. */
   SINGLE_ACTIVATION(Kind.PROMISE),
@@ -245,8 +254,6 @@ public enum Guarantee {
   HEALTHY_KEEPS_LEASE(Kind.CHECK),
   /** No step that the liveness specification counts on stays enabled at a member that is able to take it. */
   FAIR_STEPS_ARE_TAKEN(Kind.CHECK),
-  /** A member that retries failed reads does not flood the store with heartbeats. */
-  RETRIES_BACK_OFF(Kind.CHECK),
   /** A run needs a bounded number of tasks and transactions. */
   COMES_TO_REST(Kind.CHECK),
   /** After the faults, the cluster recovers within the bound for its slowest link. */

@@ -3,6 +3,7 @@ package dev.rollcall.tools.simulate;
 import static dev.rollcall.conformance.report.TextLayout.count;
 
 import dev.rollcall.NodeId;
+import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.report.Verdict;
@@ -170,7 +171,7 @@ public final class MembersStage implements SimulationStage {
     lasting.forEach((name, schedule) -> jobs.add(() -> run(name, schedule, false)));
     traces.forEach(trace -> jobs.add(() -> run(trace)));
     List<Run> runs;
-    List<GuaranteeScenario> scenarios = scenarios(seeds);
+    List<GuaranteeScenario> scenarios = scenarios(seeds, options);
     List<Outcome> played;
     Optional<String> failure;
     try (Progress shown = progress.apply(scenarios.size() + jobs.size() + 1)) {
@@ -201,9 +202,10 @@ public final class MembersStage implements SimulationStage {
         .toList();
   }
 
-  private List<GuaranteeScenario> scenarios(int seeds) {
+  private List<GuaranteeScenario> scenarios(int seeds, VerifyOptions options) {
     return seeds < SEEDS_PER_SCENARIO_SEED ? List.of()
-        : GuaranteeScenario.all().stream().filter(each -> testsUpperLayers || each.isOfMembership()).toList();
+        : GuaranteeScenario.all().stream().filter(each -> testsUpperLayers || each.isOfMembership())
+            .filter(each -> each.isQuick() || options.set() != ModelSet.QUICK).toList();
   }
 
   private List<Outcome> play(List<GuaranteeScenario> scenarios, int seeds, VerifyOptions options, Progress shown) {

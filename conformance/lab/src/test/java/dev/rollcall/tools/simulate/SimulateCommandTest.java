@@ -85,10 +85,11 @@ class SimulateCommandTest {
   void a_search_of_scenarios_begins_at_the_first_seed_and_runs_each_variant_even_if_the_time_is_up() {
     String options = "simulate --first-seed 7000 --minutes 0.01 --scenario ";
 
-    CommandRun passing = CommandRun.of((options + "a_failover_needs_no_key_of_actors_or_elections").split(" "));
+    CommandRun passing =
+        CommandRun.of((options + "one_unreadable_kind_of_key_stops_only_the_roles_that_need_it").split(" "));
     CommandRun failing = CommandRun.of((options + "no_split_brain --without ElectPrimary.vacant").split(" "));
 
-    assertThat(runsOf(passing)).isGreaterThanOrEqualTo(38);
+    assertThat(runsOf(passing)).isGreaterThanOrEqualTo(52);
     assertThat(failing.out()).containsPattern("Repeat with: .* --seed 7\\d{3} --without");
   }
 

@@ -417,8 +417,25 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
     /** Returns whether any fault is active, in which case each store call must be intercepted. */
     public boolean any() {
+      return anyBesidesUnreadableKeys() || unreadable.kinds() > 0;
+    }
+
+    boolean anyBesidesUnreadableKeys() {
+      return anyOfAllKeys() || targeted != null;
+    }
+
+    /** Returns whether all faults, if there are any, concern the same kind of key. */
+    boolean isOfAtMostOneKind() {
+      return !anyOfAllKeys() && unreadable.kinds() + (targeted == null ? 0 : 1) <= 1;
+    }
+
+    private boolean anyOfAllKeys() {
       return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty() || throwing != null
-          || targeted != null || !unreadable.isEmpty() || interceptor != null;
+          || interceptor != null;
+    }
+
+    UnreadableKeys unreadable() {
+      return unreadable;
     }
 
     /** Lets a scenario inject faults of its own, by wrapping each transaction that begins from now on. */

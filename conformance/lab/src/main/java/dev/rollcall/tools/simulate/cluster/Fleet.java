@@ -65,6 +65,7 @@ public final class Fleet {
   private BiFunction<NodeId, Duration, MemberBuild> builds = (node, time) -> MemberActions.STANDARD;
   private Optional<FleetApplications> applications = Optional.empty();
   private Optional<MemberTransactions> transactionRules = Optional.empty();
+  private Optional<RetryCheck> retries = Optional.empty();
   private Latency latency = Latency.NONE;
   private boolean hostsActorsEverywhere;
   private boolean keepsDefaultClose;
@@ -300,6 +301,21 @@ public final class Fleet {
     transactionRules = Optional.of(new MemberTransactions(keys, why -> violated(Guarantee.ONLY_ACTIONS_WRITE, why),
         why -> violated(Guarantee.READS_HAVE_CONFLICTS, why),
         why -> violated(Guarantee.ACTIONS_READ_NO_ADVICE, why)));
+  }
+
+  /** Checks the load of the processes started from now on; see {@link RetryCheck}. */
+  public void checkRetries() {
+    retries = Optional.of(new RetryCheck(this));
+  }
+
+  /** Announces a call of an application, or a fault. What the members try next is not a retry. */
+  public void expectNewWork() {
+    retries.ifPresent(RetryCheck::expectNewWork);
+  }
+
+  /** Returns the store for a new member. Only the current build must limit its retries. */
+  Store metered(MemberBuild build, FleetMember member, Store to) {
+    return retries.filter(any -> build.isCurrent()).map(check -> check.metered(member, to)).orElse(to);
   }
 
   /** Returns the store for an operator's command on this node. It has no faults and no latency. */

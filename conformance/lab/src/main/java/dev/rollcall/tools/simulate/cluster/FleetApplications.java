@@ -192,6 +192,7 @@ public final class FleetApplications {
   }
 
   private void announce(SimulatedProcess process, String call) {
+    fleet.expectNewWork();
     onCall.accept(new ApiCall(fleet.time().now(), process.member().node() + " " + call));
   }
 

@@ -21,7 +21,7 @@ public final class GuaranteeScenario {
       HandoverScenarios::new, CallbackScenarios::new, LeaseScenarios::new, RequestScenarios::new, LockScenarios::new,
       CloseScenarios::new, FreeLockScenarios::new,
       LifecycleScenarios::new, InterferenceScenarios::new, DispatchScenarios::new,
-      ThrowingStoreScenarios.OfWork::new, CleanupScenarios.OfWork::new, UnreadableKeyScenarios::new);
+      ThrowingStoreScenarios.OfWork::new, CleanupScenarios.OfWork::new, UnreadableKeyScenarios::new, RetryScenarios::new);
 
   private final Supplier<Script> script;
   private final Method method;
@@ -88,6 +88,11 @@ public final class GuaranteeScenario {
   /** Returns whether the scenario is about membership, the lowest layer. */
   public boolean isOfMembership() {
     return OF_MEMBERSHIP.contains(script);
+  }
+
+  /** Returns whether the scenario belongs to the quick set. */
+  public boolean isQuick() {
+    return method.getAnnotation(Script.Checks.class).isQuick();
   }
 
   public String name() {

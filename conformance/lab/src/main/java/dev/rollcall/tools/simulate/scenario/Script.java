@@ -14,6 +14,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -44,6 +45,9 @@ abstract class Script {
   @Target(ElementType.METHOD)
   @interface Checks {
     Guarantee[] value();
+
+    /** Whether the quick set has the scenario. The other sets and the search have all. */
+    boolean isQuick() default true;
   }
 
   final void attach(ScenarioRun current) {
@@ -58,6 +62,10 @@ abstract class Script {
   @SafeVarargs
   final <T> T oneOf(T... options) {
     return options[run.choose(options.length)];
+  }
+
+  final <T> T oneOf(List<T> options) {
+    return options.get(run.choose(options.size()));
   }
 
   /** Takes one of the steps. Other runs of the scenario take the others. */

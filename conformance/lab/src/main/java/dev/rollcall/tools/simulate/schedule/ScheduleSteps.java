@@ -41,6 +41,7 @@ public final class ScheduleSteps {
 
   /** Applies the schedule entry, and returns whether it affected any node. */
   public boolean apply(Entry entry) {
+    fleet.expectNewWork();
     return switch (entry.action()) {
       case NODE_START -> each(entry, member -> !member.isRunning(), member -> start(member, entry.time()));
       case NODE_START_ELSEWHERE -> each(entry, member -> member.isRunning() && (member.isStopped() || member.isCut()),

@@ -20,7 +20,6 @@ import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetApplications;
 import dev.rollcall.tools.simulate.cluster.FleetInvariants;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
-import dev.rollcall.tools.simulate.cluster.HeartbeatRateCheck;
 import dev.rollcall.tools.simulate.cluster.InjectedFault;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import dev.rollcall.tools.simulate.cluster.SimulatedObserver;
@@ -124,7 +123,7 @@ public final class Simulation {
     this.invariants = new FleetInvariants(fleet);
     fleet.checkTransactions();
     DecisionChecks.watch(fleet);
-    HeartbeatRateCheck.watch(fleet);
+    fleet.checkRetries();
     FairnessCheck.watch(fleet, build.fairSteps());
     fleet.afterEachRun(this::runDoctor);
     fleet.afterEachWork(this::spendBudget);

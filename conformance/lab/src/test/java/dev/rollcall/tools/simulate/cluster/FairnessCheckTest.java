@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that the rule fails for each step that members omit, and passes the shipped members in the same run. */
 class FairnessCheckTest {
@@ -144,6 +145,25 @@ class FairnessCheckTest {
   void heartbeats_in_flight_on_a_slow_link_hide_no_step() {
     assertOmissionIsFound("ElectPrimary", schedule(3, at(20, ScheduledAction.NODE_CRASH, "n1"))
         .withLinks(List.of(new Latency(Duration.ofMillis(400), Duration.ZERO))));
+  }
+
+  private static Schedule crashWhileHanging(String kind) {
+    return schedule(3, new Entry(Duration.ofSeconds(5), ScheduledAction.HANG_READS, List.of(), kind),
+        at(20, ScheduledAction.NODE_CRASH, "n1"));
+  }
+
+  @Test
+  void unreadable_keys_do_not_excuse_a_step_that_does_not_need_them() {
+    assertOmissionIsFound("ElectPrimary", crashWhileHanging("arrivals"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"heartbeats", "view_number"})
+  void unreadable_keys_excuse_the_steps_that_need_them(String kind) {
+    Simulation simulation = new Simulation(crashWhileHanging(kind), MemberActions.STANDARD, false);
+
+    assertThat(simulation.run().violations()).isEmpty();
+    assertThat(simulation.fleet().injectedFaults()).containsKey(InjectedFault.HANG_READS);
   }
 
   @Test

@@ -152,11 +152,15 @@ class SimulationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"18, ''", "22, RetriesBackOff"})
-  void heartbeats_at_over_twenty_times_the_normal_rate_are_a_violation(int multiple, String broken) {
+  @CsvSource({"0, 4, ''", "0, 6, RetriesBackOff", "1, 4, ''", "1, 6, RetriesBackOff", "2, 18, ''",
+      "2, 22, RetriesBackOff"})
+  void a_member_may_run_five_times_its_idle_transactions_or_twenty_times_under_wider_faults(
+      int unreadableKinds, int multiple, String broken) {
     MemberBuild hasty = assembly -> MemberActions.STANDARD.start(Builds.with(assembly, "settings",
         assembly.settings().withHeartbeatInterval(assembly.settings().heartbeatInterval().dividedBy(multiple))));
-    Schedule idle = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(20), List.of());
+    Schedule idle = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(40),
+        Stream.of("journal", "receipts").limit(unreadableKinds)
+            .map(kind -> at(0, ScheduledAction.FAIL_READS, kind, N1)).toList());
 
     assertThat(String.join(",", new Simulation(idle, hasty, false).run().broken())).isEqualTo(broken);
   }

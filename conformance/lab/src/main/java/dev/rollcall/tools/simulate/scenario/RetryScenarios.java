@@ -1,0 +1,97 @@
+package dev.rollcall.tools.simulate.scenario;
+
+import static dev.rollcall.tools.history.Guarantee.RETRIES_BACK_OFF;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.LEADER;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.LOCK;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
+import static dev.rollcall.tools.simulate.schedule.ScheduledAction.FAIL_READS;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.tools.simulate.cluster.InjectedFault;
+import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Lets a fault of one kind of key last, while many names need those keys. A rule of every run judges the load. */
+final class RetryScenarios extends ClusterScript {
+  private static final int NAMES = 50;
+  /** Long enough for the first attempts, and then for the window of the rule. */
+  private static final Duration LASTING = LEASE.multipliedBy(4);
+  private static final List<String> ELECTIONS = names("election");
+  private static final List<String> LOCKS = names("lock");
+  private static final List<String> SHARDS = names("shard");
+
+  private static List<String> names(String prefix) {
+    return IntStream.range(0, NAMES).mapToObj(i -> prefix + i).toList();
+  }
+
+  @Checks(RETRIES_BACK_OFF)
+  void fifty_locks_or_elections_share_their_retries() {
+    WorkKind kind = oneOf(LOCK, LEADER);
+    List<String> names = kind == LOCK ? LOCKS : ELECTIONS;
+    ScriptedMember n1 = member(kind);
+    n1.inject(FAIL_READS, oneOf("elections/waiters", "elections/actors"));
+
+    names.forEach(n1::request);
+    keep(not(n1.works(names.get(0))), LASTING);
+
+    n1.heal();
+    await(allWork(n1, names), LEASE);
+  }
+
+  @Checks(RETRIES_BACK_OFF)
+  void fifty_required_actors_share_their_retries() {
+    ScriptedMember n1 = run().start(run().fleet().add(), WORKER, builder -> builder.requiredActors(shards()));
+    n1.inject(FAIL_READS, oneOf("actors", "hosts"));
+
+    joined(n1);
+    keep(not(n1.works(SHARDS.get(0))), LASTING);
+
+    n1.heal();
+    await(allWork(n1, SHARDS), LEASE);
+  }
+
+  @Checks(RETRIES_BACK_OFF)
+  void a_candidate_for_primary_backs_off_while_its_commits_conflict() {
+    ScriptedMember n1 = member();
+    ScriptedMember n2 = member();
+    n2.machine().storeFaults().target(InjectedFault.CONFLICT_COMMITS, Integer.MAX_VALUE,
+        run().fleet().keys().primary(), () -> true);
+
+    await(n1.leave().succeeds());
+    keep(not(n2.isPrimary()), LASTING);
+
+    n2.heal();
+    await(n2.isPrimary(), POLL.plus(MOMENT));
+  }
+
+  @Checks(value = RETRIES_BACK_OFF, isQuick = false)
+  void no_unreadable_kind_of_key_causes_a_flood_when_the_holder_of_many_names_crashes() {
+    String kind = oneOf(List.copyOf(UnreadableKeys.KINDS.keySet()));
+    ScriptedMember n1 = member(WORKER, builder -> builder.requiredActors(shards()));
+    ScriptedMember n2 = member(WORKER, builder -> builder.requiredActors(shards()));
+    for (ScriptedMember member : List.of(n1, n2)) {
+      ELECTIONS.forEach(name -> member.request(LEADER, name));
+      LOCKS.forEach(name -> member.request(LOCK, name));
+      await(allWork(n1, ELECTIONS).and(allWork(n1, LOCKS)), LEASE);
+    }
+    pass(LEASE);
+
+    n2.inject(FAIL_READS, kind);
+    n1.crash();
+    pass(RECOVERY.plus(LASTING));
+
+    n2.heal();
+    await(allWork(n2, ELECTIONS).and(allWork(n2, LOCKS)).and(allWork(n2, SHARDS)), RECOVERY);
+  }
+
+  private static List<ActorId> shards() {
+    return SHARDS.stream().map(ActorId::of).toList();
+  }
+
+  private static Condition allWork(ScriptedMember member, List<String> names) {
+    return new Condition(member + " works on " + names.get(0) + " to " + names.get(NAMES - 1),
+        () -> names.stream().allMatch(name -> member.works(name).holds()));
+  }
+}
