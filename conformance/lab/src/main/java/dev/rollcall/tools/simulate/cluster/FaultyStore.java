@@ -424,9 +424,9 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
       return anyOfAllKeys() || targeted != null;
     }
 
-    /** Returns whether all faults, if there are any, concern the same kind of key. */
-    boolean isOfAtMostOneKind() {
-      return !anyOfAllKeys() && unreadable.kinds() + (targeted == null ? 0 : 1) <= 1;
+    /** Returns whether there is a fault, and it concerns only one kind of key. */
+    boolean areOfOneKindOfKey() {
+      return !anyOfAllKeys() && unreadable.kinds() + (targeted == null ? 0 : 1) == 1;
     }
 
     private boolean anyOfAllKeys() {

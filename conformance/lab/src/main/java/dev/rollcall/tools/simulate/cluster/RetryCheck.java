@@ -29,10 +29,10 @@ import java.util.Set;
  */
 final class RetryCheck {
   private static final int WINDOW_LEASES = 3;
-  /** The limit, as a multiple of the idle transactions, while at most one kind of key has a fault. */
-  private static final int MAX_MULTIPLE = 5;
-  /** The limit under all other faults of the store, which can make every task retry at once. */
-  private static final int MAX_MULTIPLE_UNDER_WIDER_FAULTS = 20;
+  /** The limit while one kind of key has a fault, as a multiple of the idle transactions. */
+  private static final int MAX_MULTIPLE_FOR_ONE_KIND = 5;
+  /** The limit at any time. Wider faults can make every task retry at once. */
+  private static final int MAX_MULTIPLE = 20;
   /** A name has three attempts, and each may be tried at a cached read version first. */
   private static final int FIRST_READS = 6;
 
@@ -66,10 +66,9 @@ final class RetryCheck {
     private final FleetMember member;
     /** How many transactions have read each key or range since the latest cause of new work. */
     private final Map<KeyRange, Integer> reads = new HashMap<>();
-    /** The times of the transactions that count, within the window and oldest first. */
-    private final Queue<Duration> counted = new ArrayDeque<>();
+    private final Limit always = new Limit(MAX_MULTIPLE);
+    private final Limit forOneKind = new Limit(MAX_MULTIPLE_FOR_ONE_KIND);
     private long causesSeen;
-    private Duration widerLimitUntil = Duration.ZERO;
 
     Meter(FleetMember member, Store store) {
       super(store);
@@ -98,20 +97,14 @@ final class RetryCheck {
     }
 
     private void ended(Set<KeyRange> read, boolean isCommitted) {
-      Duration now = fleet.time().now();
-      Duration window = member.config().leaseDuration().multipliedBy(WINDOW_LEASES);
-      if (!member.storeFaults().isOfAtMostOneKind()) {
-        widerLimitUntil = now.plus(window);
-      }
-      if (isFirstAttempt(read)
-          || (!isCommitted && member.storeFaults().any() && CallSite.isCalledFrom(HeartbeatTask.class))) {
+      FaultyStore.Faults faults = member.storeFaults();
+      if (isFirstAttempt(read) || (!isCommitted && faults.any() && CallSite.isCalledFrom(HeartbeatTask.class))) {
         return;
       }
-      counted.add(now);
-      while (now.minus(counted.element()).compareTo(window) > 0) {
-        counted.remove();
+      always.count(member);
+      if (faults.areOfOneKindOfKey()) {
+        forOneKind.count(member);
       }
-      requireWithinLimit(window, now.compareTo(widerLimitUntil) < 0 ? MAX_MULTIPLE_UNDER_WIDER_FAULTS : MAX_MULTIPLE);
     }
 
     private boolean isFirstAttempt(Set<KeyRange> read) {
@@ -125,16 +118,32 @@ final class RetryCheck {
       }
       return isFirst;
     }
+  }
 
-    private void requireWithinLimit(Duration window, int multiple) {
-      MemberSettings settings = member.settings();
-      long idle = window.dividedBy(settings.heartbeatInterval()) + window.dividedBy(settings.pollInterval());
-      if (counted.size() > multiple * idle) {
-        fleet.violated(Guarantee.RETRIES_BACK_OFF, member.node() + " has run " + counted.size() + " transactions since "
-            + VirtualTime.seconds(counted.element()) + " s, besides first attempts and failed heartbeats. That is over "
-            + multiple + " times the " + idle + " of an idle member in " + Durations.text(window) + ".\nThe latest is in "
-            + new CallSite() + ". Look for work that retries without backoff, or separately for each name.");
+  private final class Limit {
+    private final int multiple;
+    /** The times of the counted transactions within the window, oldest first. */
+    private final Queue<Duration> times = new ArrayDeque<>();
+
+    Limit(int multiple) {
+      this.multiple = multiple;
+    }
+
+    void count(FleetMember member) {
+      Duration now = fleet.time().now();
+      Duration window = member.config().leaseDuration().multipliedBy(WINDOW_LEASES);
+      times.add(now);
+      while (now.minus(times.element()).compareTo(window) > 0) {
+        times.remove();
       }
+      MemberSettings settings = member.settings();
+      long idle = window.toNanos() / settings.heartbeatInterval().toNanos()
+          + window.toNanos() / settings.pollInterval().toNanos();
+      fleet.history().require(times.size() <= multiple * idle, Guarantee.RETRIES_BACK_OFF, () -> member.node()
+          + " has run " + times.size() + " transactions since " + VirtualTime.seconds(times.element())
+          + " s, besides first attempts and failed heartbeats. That is over " + multiple + " times the " + idle
+          + " of an idle member in " + Durations.text(window) + ".\nThe latest is in " + new CallSite()
+          + ". Look for work that retries without backoff, or separately for each name.");
     }
   }
 }

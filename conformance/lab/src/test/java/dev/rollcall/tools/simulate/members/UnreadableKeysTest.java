@@ -16,12 +16,12 @@ import dev.rollcall.timing.Backoff;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.Fleets;
+import dev.rollcall.tools.simulate.cluster.InjectedFault;
 import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -42,12 +42,11 @@ class UnreadableKeysTest {
   private static final String REPORT = " cannot be read, although heartbeats succeed";
 
   private final Fleet fleet = Fleets.checked(CONFIG, false, 1);
-  private final Map<FleetMember, Integer> heartbeats = new HashMap<>();
 
   @BeforeEach
-  void countHeartbeats() {
+  void checkRetries() {
     fleet.latency(new Latency(Duration.ofMillis(2), Duration.ZERO));
-    fleet.afterEachStep((member, step) -> heartbeats.merge(member, step.equals("SendHeartbeat") ? 1 : 0, Integer::sum));
+    fleet.checkRetries();
   }
 
   @AfterEach
@@ -82,18 +81,18 @@ class UnreadableKeysTest {
     fleet.members().forEach(each -> each.storeFaults().heal());
   }
 
-  /** Lets a minute pass, and returns the highest rate of heartbeats as a multiple of the normal one. */
-  private double heartbeatRate() {
-    heartbeats.clear();
-    fleet.time().pass(MINUTE);
-    return heartbeats.values().stream().max(Integer::compare).orElse(0)
-        / (double) MINUTE.dividedBy(fleet.settings().heartbeatInterval());
+  /** Lets a minute pass, and asserts that reads keep failing. The simulator's rule limits their rate. */
+  private void assertRetriesGoOn() {
+    fleet.time().pass(MINUTE.dividedBy(2));
+    long before = fleet.injectedFaults().getOrDefault(InjectedFault.FAIL_READS, 0L);
+    fleet.time().pass(MINUTE.dividedBy(2));
+    assertThat(fleet.injectedFaults().get(InjectedFault.FAIL_READS)).isGreaterThan(before + 5);
   }
 
   private static List<String> unreadableAt(FleetMember member) {
     return member.api().health().complaints().stream()
-        .filter(issue -> issue.code() == Complaint.Code.STORE_UNREACHABLE).map(Complaint::text)
-        .filter(text -> text.contains(REPORT)).map(text -> text.substring(0, text.indexOf(REPORT))).toList();
+        .filter(issue -> issue.code() == Complaint.Code.KEYS_UNREADABLE).map(Complaint::text)
+        .map(text -> text.substring(0, text.indexOf(REPORT))).toList();
   }
 
   static Set<String> kinds() {
@@ -103,14 +102,14 @@ class UnreadableKeysTest {
   @ParameterizedTest
   @MethodSource("kinds")
   @Tag("slow")
-  void no_kind_of_key_causes_a_flood_of_heartbeats_during_a_failover_and_a_join(String kind) {
+  void no_kind_of_key_causes_a_flood_during_a_failover_and_a_join(String kind) {
     startThree();
     FleetMember joiner = fleet.add();
     makeUnreadable(kind, false);
     fleet.node(1).crash();
     joiner.start();
 
-    assertThat(heartbeatRate()).isLessThan(10);
+    fleet.time().pass(MINUTE);
     heal();
     Fleets.awaitRecovery(fleet);
   }
@@ -121,18 +120,17 @@ class UnreadableKeysTest {
     startThree();
     makeUnreadable(kinds, false);
 
-    // Retries come at twice the normal rate, a shared poll may fail after each, and the first nine come sooner.
-    assertThat(heartbeatRate()).isBetween(1.5, 6.0);
+    assertRetriesGoOn();
   }
 
-  /** Here a step fails, which throws nothing. The task keeps running during an outage. */
+  /** Here a step fails, which throws nothing. */
   @Test
   void a_candidate_whose_election_cannot_read_its_keys_backs_off() {
     start(builder -> {}).simulated().resign();
     fleet.time().pass(Duration.ofSeconds(1));
     makeUnreadable("suspicions", false);
 
-    assertThat(heartbeatRate()).isBetween(1.5, 10.0);
+    assertRetriesGoOn();
     assertThat(fleet.primary()).isEmpty();
     heal();
     Fleets.await(fleet, "a primary", () -> fleet.primary().isPresent(), Fleets.polls(fleet, 2));
@@ -144,7 +142,7 @@ class UnreadableKeysTest {
     start(builder -> builder.joinAwaitsProbes(true));
     makeUnreadable("suspicions", false);
 
-    assertThat(heartbeatRate()).isBetween(1.5, 10.0);
+    assertRetriesGoOn();
   }
 
   @ParameterizedTest
@@ -169,7 +167,7 @@ class UnreadableKeysTest {
     Fleets.await(fleet, "the report ends", () -> unreadableAt(member).isEmpty(), Fleets.polls(fleet, 5));
   }
 
-  /** Migrations have their own backoff, and a primary gives way at the very time that its report is due. */
+  /** A primary gives way at the very time that its report is due. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void each_primary_reports_that_it_cannot_read_the_actors_of_a_failed_node(boolean hangs) {
@@ -188,12 +186,29 @@ class UnreadableKeysTest {
 
   /** Only the poll that the failure detector shares with the waiters reads this key. */
   @Test
-  void the_failure_detector_does_not_report_the_keys_of_other_tasks_as_its_own() {
+  void a_failure_in_the_shared_poll_is_reported_by_the_task_whose_keys_are_unreadable() {
     startThree();
     makeUnreadable("elections/vacancies", false);
 
-    assertThat(fleet.passUntil(() -> !unreadableAt(fleet.node(2)).isEmpty(), MINUTE)).isEmpty();
-    assertThat(heartbeatRate()).as("its polls do fail").isGreaterThan(1.2);
+    assertRetriesGoOn();
+    assertThat(unreadableAt(fleet.node(2))).containsExactly("the wait queues of elections and locks");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void a_campaign_or_a_lock_request_reports_that_it_cannot_read_its_keys(boolean isLock, boolean hangs) {
+    FleetMember member = start(builder -> {});
+    makeUnreadable("elections/waiters", hangs);
+    CompletableFuture<?> request =
+        isLock ? member.api().lock("billing").acquireAsync() : member.api().election("reports").campaign();
+
+    fleet.time().pass(MINUTE);
+    assertThat(unreadableAt(member)).containsExactly("the keys of elections and locks");
+    assertThat(member.api().health().isReady()).isTrue();
+
+    heal();
+    Fleets.await(fleet, "success", () -> request.isDone() && member.api().health().isHealthy(), Fleets.polls(fleet, 2));
+    assertThat(request).isCompleted();
   }
 
   @Test

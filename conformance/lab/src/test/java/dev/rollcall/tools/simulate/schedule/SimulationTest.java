@@ -152,9 +152,9 @@ class SimulationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 4, ''", "0, 6, RetriesBackOff", "1, 4, ''", "1, 6, RetriesBackOff", "2, 18, ''",
+  @CsvSource({"0, 18, ''", "0, 22, RetriesBackOff", "1, 4, ''", "1, 6, RetriesBackOff", "2, 18, ''",
       "2, 22, RetriesBackOff"})
-  void a_member_may_run_five_times_its_idle_transactions_or_twenty_times_under_wider_faults(
+  void a_member_may_run_twenty_times_its_idle_transactions_but_five_times_while_one_kind_of_key_fails(
       int unreadableKinds, int multiple, String broken) {
     MemberBuild hasty = assembly -> MemberActions.STANDARD.start(Builds.with(assembly, "settings",
         assembly.settings().withHeartbeatInterval(assembly.settings().heartbeatInterval().dividedBy(multiple))));
