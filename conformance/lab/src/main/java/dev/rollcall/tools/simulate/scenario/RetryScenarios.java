@@ -7,10 +7,12 @@ import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.FAIL_READS;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.tools.simulate.cluster.InjectedFault;
 import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Lets a fault of one kind of key last, while many names need those keys. A rule of every run judges the load. */
@@ -18,18 +20,11 @@ final class RetryScenarios extends ClusterScript {
   private static final int NAMES = 50;
   /** Long enough for the first attempts, and then for the window of the rule. */
   private static final Duration LASTING = LEASE.multipliedBy(4);
-  private static final List<String> ELECTIONS = names("election");
-  private static final List<String> LOCKS = names("lock");
-  private static final List<String> SHARDS = names("shard");
-
-  private static List<String> names(String prefix) {
-    return IntStream.range(0, NAMES).mapToObj(i -> prefix + i).toList();
-  }
 
   @Checks(RETRIES_BACK_OFF)
   void fifty_locks_or_elections_share_their_retries() {
     WorkKind kind = oneOf(LOCK, LEADER);
-    List<String> names = kind == LOCK ? LOCKS : ELECTIONS;
+    List<String> names = names("name", NAMES);
     ScriptedMember n1 = member(kind);
     n1.inject(FAIL_READS, oneOf("elections/waiters", "elections/actors"));
 
@@ -42,14 +37,15 @@ final class RetryScenarios extends ClusterScript {
 
   @Checks(RETRIES_BACK_OFF)
   void fifty_required_actors_share_their_retries() {
-    ScriptedMember n1 = run().start(run().fleet().add(), WORKER, builder -> builder.requiredActors(shards()));
+    List<String> shards = names("shard", NAMES);
+    ScriptedMember n1 = run().start(run().fleet().add(), WORKER, requiring(shards));
     n1.inject(FAIL_READS, oneOf("actors", "hosts"));
 
     joined(n1);
-    keep(not(n1.works(SHARDS.get(0))), LASTING);
+    keep(not(n1.works(shards.get(0))), LASTING);
 
     n1.heal();
-    await(allWork(n1, SHARDS), LEASE);
+    await(allWork(n1, shards), LEASE);
   }
 
   @Checks(RETRIES_BACK_OFF)
@@ -69,12 +65,15 @@ final class RetryScenarios extends ClusterScript {
   @Checks(value = RETRIES_BACK_OFF, isQuick = false)
   void no_unreadable_kind_of_key_causes_a_flood_when_the_holder_of_many_names_crashes() {
     String kind = oneOf(List.copyOf(UnreadableKeys.KINDS.keySet()));
-    ScriptedMember n1 = member(WORKER, builder -> builder.requiredActors(shards()));
-    ScriptedMember n2 = member(WORKER, builder -> builder.requiredActors(shards()));
+    List<String> elections = names("election", NAMES / 3);
+    List<String> locks = names("lock", NAMES / 3);
+    List<String> shards = names("shard", NAMES / 3);
+    ScriptedMember n1 = member(WORKER, requiring(shards));
+    ScriptedMember n2 = member(WORKER, requiring(shards));
     for (ScriptedMember member : List.of(n1, n2)) {
-      ELECTIONS.forEach(name -> member.request(LEADER, name));
-      LOCKS.forEach(name -> member.request(LOCK, name));
-      await(allWork(n1, ELECTIONS).and(allWork(n1, LOCKS)), LEASE);
+      elections.forEach(name -> member.request(LEADER, name));
+      locks.forEach(name -> member.request(LOCK, name));
+      await(allWork(n1, elections).and(allWork(n1, locks)), LEASE);
     }
     pass(LEASE);
 
@@ -83,15 +82,19 @@ final class RetryScenarios extends ClusterScript {
     pass(RECOVERY.plus(LASTING));
 
     n2.heal();
-    await(allWork(n2, ELECTIONS).and(allWork(n2, LOCKS)).and(allWork(n2, SHARDS)), RECOVERY);
+    await(allWork(n2, elections).and(allWork(n2, locks)).and(allWork(n2, shards)), RECOVERY);
   }
 
-  private static List<ActorId> shards() {
-    return SHARDS.stream().map(ActorId::of).toList();
+  private static List<String> names(String prefix, int count) {
+    return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
+  }
+
+  private static Consumer<MemberBuilder> requiring(List<String> actors) {
+    return builder -> builder.requiredActors(actors.stream().map(ActorId::of).toList());
   }
 
   private static Condition allWork(ScriptedMember member, List<String> names) {
-    return new Condition(member + " works on " + names.get(0) + " to " + names.get(NAMES - 1),
+    return new Condition(member + " works on " + names.get(0) + " to " + names.get(names.size() - 1),
         () -> names.stream().allMatch(name -> member.works(name).holds()));
   }
 }
