@@ -158,7 +158,7 @@ class SimulationTest {
       int unreadableKinds, int multiple, String broken) {
     MemberBuild hasty = assembly -> MemberActions.STANDARD.start(Builds.with(assembly, "settings",
         assembly.settings().withHeartbeatInterval(assembly.settings().heartbeatInterval().dividedBy(multiple))));
-    Schedule idle = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(40),
+    Schedule idle = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(80),
         Stream.of("journal", "receipts").limit(unreadableKinds)
             .map(kind -> at(0, ScheduledAction.FAIL_READS, kind, N1)).toList());
 
