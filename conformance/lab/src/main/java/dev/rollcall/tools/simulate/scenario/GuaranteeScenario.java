@@ -21,7 +21,8 @@ public final class GuaranteeScenario {
       HandoverScenarios::new, CallbackScenarios::new, LeaseScenarios::new, RequestScenarios::new, LockScenarios::new,
       CloseScenarios::new, FreeLockScenarios::new,
       LifecycleScenarios::new, InterferenceScenarios::new, DispatchScenarios::new,
-      ThrowingStoreScenarios.OfWork::new, CleanupScenarios.OfWork::new, UnreadableKeyScenarios::new, RetryScenarios::new);
+      ThrowingStoreScenarios.OfWork::new, CleanupScenarios.OfWork::new, UnreadableKeyScenarios::new,
+      RetryScenarios::new);
 
   private final Supplier<Script> script;
   private final Method method;
