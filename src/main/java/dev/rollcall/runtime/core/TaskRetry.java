@@ -23,7 +23,7 @@ final class TaskRetry {
   private enum Latest {
     /** There is no series. */
     NONE,
-    /** The task has used the store successfully. */
+    /** The task has used the store successfully, or an outage has ended. */
     SUCCESS,
     FAILED_READ,
     EXCEPTION
@@ -61,15 +61,19 @@ final class TaskRetry {
       return;
     }
     if (member.clock.since(failedNanos).compareTo(member.settings.pollInterval().multipliedBy(QUIET_POLLS)) > 0) {
-      reset();
+      latest = Latest.NONE;
+      pauses.reset();
     } else if (hasUsedStore) {
       latest = Latest.SUCCESS;
     }
   }
 
+  /**
+   * Lets the task run at once, as one that is not failing. The series goes on if it fails again, because heartbeats
+   * that often fail would otherwise restart the backoff each time.
+   */
   void reset() {
-    latest = Latest.NONE;
-    pauses.reset();
+    latest = latest == Latest.NONE ? Latest.NONE : Latest.SUCCESS;
     retry.off();
   }
 

@@ -44,7 +44,7 @@ public final class RetryBudget {
   /** The name whose turn has not ended yet. */
   private @Nullable Failing current;
   private Owner.@Nullable Timer sweep;
-  /** Whether a heartbeat was asked for since the pace was last reset. */
+  /** Whether this series of failures has asked for a heartbeat. The end of an outage does not end the series. */
   private boolean hasDoubted;
 
   /** A name whose latest attempt has failed. */
@@ -96,16 +96,11 @@ public final class RetryBudget {
   }
 
   private void releaseAll() {
-    resetPace();
+    pace.reset();
     current = null;
     Optional.ofNullable(nextTurn).ifPresent(Owner.Timer::cancel);
     nextTurn = null;
     shares.forEach(share -> share.failing.values().forEach(this::release));
-  }
-
-  private void resetPace() {
-    pace.reset();
-    hasDoubted = false;
   }
 
   private void release(Failing name) {
@@ -145,7 +140,8 @@ public final class RetryBudget {
     sweep = null;
     shares.forEach(share -> share.failing.values().removeIf(this::isQuiet));
     if (shares.stream().allMatch(share -> share.failing.isEmpty())) {
-      resetPace();
+      pace.reset();
+      hasDoubted = false;
     } else {
       scheduleSweep();
     }
@@ -177,6 +173,7 @@ public final class RetryBudget {
     /** Records an attempt that needs no retry. That includes a refusal, such as for a lock that is held. */
     public void succeeded(ActorId name) {
       if (isRationed(name)) {
+        hasDoubted = false;
         releaseAll();
       }
       failing.remove(name);

@@ -156,13 +156,16 @@ class MemberTaskTest {
   }
 
   @Test
-  void the_end_of_an_outage_resets_the_backoff() {
+  void a_task_resumes_at_once_after_an_outage_but_does_not_flood_if_it_fails_again() {
     failsUntilPausesAreLong();
     task.runGuarded();
+    int before = tries;
 
     task.outageEnded();
 
-    assertThat(readFails()).isLessThan(SHORT);
+    assertThat(readFails()).isGreaterThan(SHORT);
+    assertThat(tries).isEqualTo(before + 1);
+    assertThat(context.steps.takeDoubt()).isFalse();
   }
 
   @Test
