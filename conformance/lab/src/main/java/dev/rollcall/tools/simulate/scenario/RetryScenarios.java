@@ -5,6 +5,7 @@ import static dev.rollcall.tools.simulate.scenario.WorkKind.LEADER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LOCK;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.FAIL_READS;
+import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_COMMITTED;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.runtime.MemberBuilder;
@@ -60,6 +61,18 @@ final class RetryScenarios extends ClusterScript {
 
     n2.heal();
     await(n2.isPrimary(), POLL.plus(MOMENT));
+  }
+
+  /** A failed read brings a heartbeat forward. Its unknown outcome is an outage, whose end resets all retries. */
+  @Checks(RETRIES_BACK_OFF)
+  void unknown_outcomes_do_not_restart_the_retries_of_unreadable_keys_without_end() {
+    ScriptedMember n1 = member();
+    n1.inject(FAIL_READS, oneOf("evictions", "elections/waiters"));
+    n1.campaign("election");
+
+    n1.inject(UNKNOWN_COMMITTED);
+
+    keep(n1.hasLease(), LASTING);
   }
 
   @Checks(value = RETRIES_BACK_OFF, isQuick = false)
