@@ -137,8 +137,10 @@ final class RetryCheck {
         times.remove();
       }
       MemberSettings settings = member.settings();
+      // A member with probes also polls for the peers to probe.
+      int polls = fleet.network().hasProbes(member) ? 2 : 1;
       long idle = window.toNanos() / settings.heartbeatInterval().toNanos()
-          + window.toNanos() / settings.pollInterval().toNanos();
+          + polls * (window.toNanos() / settings.pollInterval().toNanos());
       fleet.history().require(times.size() <= multiple * idle, Guarantee.RETRIES_BACK_OFF, () -> member.node()
           + " has run " + times.size() + " transactions since " + VirtualTime.seconds(times.element())
           + " s, besides first attempts and failed heartbeats. That is over " + multiple + " times the " + idle
