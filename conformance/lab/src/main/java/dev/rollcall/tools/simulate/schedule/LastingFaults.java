@@ -24,9 +24,10 @@ import java.util.stream.Stream;
 public final class LastingFaults {
   private static final int MAX_NODES = 5;
   private static final int MAX_VOTES = 2;
-  private static final Duration SPLIT = Duration.ofSeconds(5);
+  /** By now, the initial members have been probed, and have joined. */
+  private static final Duration SPLIT = Duration.ofSeconds(10);
   /** By now, a primary on the smaller side has been replaced. */
-  private static final Duration EVENT = Duration.ofSeconds(25);
+  private static final Duration EVENT = Duration.ofSeconds(30);
   /** Outlasts the longest bound of a fair step, which includes the drain timeout. */
   private static final Duration END = EVENT.plusSeconds(95);
   /** A joining node counts a peer until its probe has failed, so only a slow node remains Joining. */
@@ -51,27 +52,27 @@ public final class LastingFaults {
   private static Map<String, Schedule> states() {
     Map<String, Schedule> states = new LinkedHashMap<>();
     states.put("a join during a lasting drain", schedule(2,
-        hangDrain(2), at(5, ScheduledAction.NODE_LEAVE, 2), at(10, ScheduledAction.NODE_START, 3)));
-    states.put("a lasting drain of the only member", schedule(1, hangDrain(1), at(5, ScheduledAction.NODE_LEAVE, 1)));
+        hangDrain(2), at(10, ScheduledAction.NODE_LEAVE, 2), at(15, ScheduledAction.NODE_START, 3)));
+    states.put("a lasting drain of the only member", schedule(1, hangDrain(1), at(10, ScheduledAction.NODE_LEAVE, 1)));
     states.put("a slow join after the only member has crashed", schedule(1,
-        at(5, ScheduledAction.NODE_CRASH, 1), at(10, ScheduledAction.NODE_START, 2)).withLinks(SLOW_N2));
+        at(10, ScheduledAction.NODE_CRASH, 1), at(15, ScheduledAction.NODE_START, 2)).withLinks(SLOW_N2));
     states.put("a process that resumes after its node has failed", schedule(2,
-        at(5, ScheduledAction.NODE_PAUSE, 2), at(60, ScheduledAction.NODE_RESUME, 2)));
+        at(10, ScheduledAction.NODE_PAUSE, 2), at(65, ScheduledAction.NODE_RESUME, 2)));
     states.put("a process that resumes after its draining node was removed", schedule(2,
-        hangDrain(2), at(5, ScheduledAction.NODE_LEAVE, 2), at(10, ScheduledAction.NODE_PAUSE, 2),
-        at(60, ScheduledAction.NODE_RESUME, 2)));
+        hangDrain(2), at(10, ScheduledAction.NODE_LEAVE, 2), at(15, ScheduledAction.NODE_PAUSE, 2),
+        at(65, ScheduledAction.NODE_RESUME, 2)));
     states.put("a process that resumes while its successor is a member", superseded());
     states.put("a process that resumes while its successor cannot join",
-        superseded(at(15, ScheduledAction.CREATE_PARTITION, 2)).withLinks(SLOW_N2));
+        superseded(at(20, ScheduledAction.CREATE_PARTITION, 2)).withLinks(SLOW_N2));
     states.put("a process that resumes while its successor drains",
-        superseded(hangDrain(2), at(55, ScheduledAction.NODE_LEAVE, 2)));
+        superseded(hangDrain(2), at(60, ScheduledAction.NODE_LEAVE, 2)));
     return states;
   }
 
   /** A second process takes the node id n2 while the first is paused. */
   private static Schedule superseded(Entry... more) {
-    Stream<Entry> takeOver = Stream.of(at(10, ScheduledAction.NODE_PAUSE, 2),
-        at(10, ScheduledAction.NODE_START_ELSEWHERE, 2), at(60, ScheduledAction.NODE_RESUME, 2));
+    Stream<Entry> takeOver = Stream.of(at(15, ScheduledAction.NODE_PAUSE, 2),
+        at(15, ScheduledAction.NODE_START_ELSEWHERE, 2), at(65, ScheduledAction.NODE_RESUME, 2));
     return schedule(2, Stream.concat(takeOver, Stream.of(more)).toArray(Entry[]::new));
   }
 
