@@ -33,6 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BalanceTaskTest {
+  /** Chooses as the default does, but agrees with other custom strategies, so that rebalancing does not pause. */
+  private static final PlacementStrategy CUSTOM = (candidates, loads) -> new LeastLoaded().choose(candidates, loads);
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   private final MemoryStore store = new MemoryStore();
@@ -121,7 +123,7 @@ class BalanceTaskTest {
       chosen.replaceAll((actor, node) -> actor.value().endsWith("0") ? null : node);
       return chosen;
     };
-    members[0] = new ManualMember("n1", store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded()::choose);
+    members[0] = new ManualMember("n1", store, Runnable::run, Runnable::run, Runnable::run, CUSTOM);
     members[1] = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, declining);
     ManualMember.join(members);
     activate(members[0], 0, 40);
@@ -138,7 +140,7 @@ class BalanceTaskTest {
   @Test
   void actors_that_are_explicitly_activated_while_the_strategy_runs_are_not_rebalanced() {
     AtomicBoolean activates = new AtomicBoolean();
-    members[0] = new ManualMember("n1", store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded()::choose);
+    members[0] = new ManualMember("n1", store, Runnable::run, Runnable::run, Runnable::run, CUSTOM);
     members[1] = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> {
       if (activates.get()) {
         candidates.forEach(candidate -> members[1].driver().actors().activate(candidate.actor()).join());
