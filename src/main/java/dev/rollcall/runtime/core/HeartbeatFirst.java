@@ -4,6 +4,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.forwarding.ForwardingStore;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class HeartbeatFirst extends ForwardingStore {
   private volatile @Nullable Thread driver;
   private BooleanSupplier heartbeatIfDue = () -> false;
-  private long transactions;
+  private final AtomicLong transactions = new AtomicLong();
 
   HeartbeatFirst(Store store) {
     super(store);
@@ -46,7 +47,7 @@ public final class HeartbeatFirst extends ForwardingStore {
     if (driver != caller) {
       return false;
     }
-    transactions++;
+    transactions.incrementAndGet();
     // Prevent recursion: the heartbeat's own transactions must not trigger another heartbeat.
     driver = null;
     try {
@@ -56,9 +57,9 @@ public final class HeartbeatFirst extends ForwardingStore {
     }
   }
 
-  /** Returns a count that grows whenever a task begins a transaction. Only the member's thread may call this. */
+  /** Returns a count that grows whenever a task begins a transaction. */
   long transactions() {
-    return transactions;
+    return transactions.get();
   }
 
   @Override

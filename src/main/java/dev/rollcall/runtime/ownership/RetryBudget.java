@@ -5,11 +5,13 @@ import dev.rollcall.timing.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * among the names of each kind. All waiting names are released when a rationed name succeeds, or an outage ends. The
  * success of any other name shows nothing about their keys.
  *
+ * <p>A readable name fails too if it shares a transaction with an unreadable one, or meets a brief outage. So third
+ * attempts and repeated releases are spread over time, which separates the names. And every second turn goes to the
+ * name that has been failing for the shortest time, considering the turns that it has had.
+ *
  * <p>TLA+: none; this only delays retries.
  */
 @UnderOwner
@@ -28,6 +34,8 @@ public final class RetryBudget {
   private static final int FREE_ATTEMPTS = 3;
   private static final Duration FREE_PAUSE = Duration.ofMillis(5);
   private static final Duration FIRST_TURN = Duration.ofMillis(20);
+  /** Attempts are spread over this fraction of a poll interval. */
+  private static final int SPREAD_DIVISOR = 5;
   /** A name is forgotten if it has neither failed nor waited for this many poll intervals. */
   private static final int QUIET_POLLS = 3;
 
@@ -51,13 +59,23 @@ public final class RetryBudget {
   private static final class Failing {
     private final ActorId name;
     private final List<Share.Retry> waiting = new ArrayList<>(1);
+    private final long sinceNanos;
     private int failures;
+    private int turns;
+    private boolean wasSpread;
+    private boolean wasReleased;
     /** Since when every attempt has found the store unavailable; null if the latest one failed for another reason. */
     private @Nullable Long unreadableSinceNanos;
     private long activeNanos;
 
-    Failing(ActorId name) {
+    Failing(ActorId name, long sinceNanos) {
       this.name = name;
+      this.sinceNanos = sinceNanos;
+    }
+
+    /** Returns the time since the first failure, doubled for each turn. */
+    double staleness(long nowNanos) {
+      return Math.scalb((double) (nowNanos - sinceNanos), turns);
     }
 
     boolean isRationed() {
@@ -86,8 +104,13 @@ public final class RetryBudget {
 
   /** Releases all waiting names and forgets their failures, because the whole store was unavailable. */
   public void outageEnded() {
+    for (Failing name : allFailing()) {
+      name.failures = 0;
+      name.unreadableSinceNanos = null;
+      name.wasReleased = false;
+    }
+    shares.forEach(share -> share.reported = null);
     releaseAll();
-    shares.forEach(share -> share.failing.clear());
   }
 
   /** Describes each kind of work that has found the keys of some name unreadable for a failure timeout. */
@@ -100,11 +123,37 @@ public final class RetryBudget {
     current = null;
     Optional.ofNullable(nextTurn).ifPresent(Owner.Timer::cancel);
     nextTurn = null;
-    shares.forEach(share -> share.failing.values().forEach(this::release));
+    for (Failing name : allFailing()) {
+      if (!name.waiting.isEmpty()) {
+        release(name, name.wasReleased ? spread() : Duration.ZERO);
+        name.wasReleased = true;
+      }
+    }
   }
 
-  private void release(Failing name) {
-    List.copyOf(name.waiting).forEach(retry -> retry.startIn(Duration.ZERO));
+  private List<Failing> allFailing() {
+    return shares.stream().flatMap(share -> share.failing.values().stream()).toList();
+  }
+
+  private Duration spread() {
+    return upTo(poll.dividedBy(SPREAD_DIVISOR));
+  }
+
+  private Duration upTo(Duration limit) {
+    return Duration.ofNanos((long) (limit.toNanos() * random.getAsDouble()));
+  }
+
+  /** Only the first series of a name is spread, or each end of an outage would cost a transaction for each name. */
+  private Duration freePause(Failing name) {
+    if (name.failures == FREE_ATTEMPTS - 1 && name.unreadableSinceNanos != null && !name.wasSpread) {
+      name.wasSpread = true;
+      return spread();
+    }
+    return upTo(FREE_PAUSE.multipliedBy(name.failures));
+  }
+
+  private void release(Failing name, Duration pause) {
+    List.copyOf(name.waiting).forEach(retry -> retry.startIn(pause));
   }
 
   private void scheduleTurn(Duration pause) {
@@ -120,7 +169,7 @@ public final class RetryBudget {
       current = shares.get(0).takeNext();
     }
     if (current != null) {
-      release(current);
+      release(current, Duration.ZERO);
       // The pause begins when the attempt has failed. This timer only covers a turn that reports no result.
       scheduleTurn(poll.multipliedBy(2));
     }
@@ -154,6 +203,7 @@ public final class RetryBudget {
     private final Map<ActorId, Failing> failing = new LinkedHashMap<>();
     /** The name that has most recently been found unreadable for a failure timeout. */
     private @Nullable Failing reported;
+    private boolean prefersFresh;
 
     private Share(String subject) {
       this.subject = subject;
@@ -181,7 +231,7 @@ public final class RetryBudget {
 
     /** @param isUnreadable whether the store was unavailable, as opposed to a conflict or an unknown outcome */
     public void failed(ActorId name, boolean isUnreadable) {
-      Failing known = failing.computeIfAbsent(name, Failing::new);
+      Failing known = failing.computeIfAbsent(name, any -> new Failing(name, owner.nanos()));
       known.failures = Math.min(known.failures + 1, FREE_ATTEMPTS);
       known.activeNanos = owner.nanos();
       if (!isUnreadable) {
@@ -191,7 +241,7 @@ public final class RetryBudget {
       } else if (known.isRationed() && known.activeNanos - known.unreadableSinceNanos >= failureTimeout.toNanos()) {
         reported = known;
       }
-      if (isUnreadable && known.isRationed() && !hasDoubted) {
+      if (isUnreadable && known.failures > 1 && !hasDoubted) {
         hasDoubted = true;
         owner.later(doubtStore);
       }
@@ -202,10 +252,16 @@ public final class RetryBudget {
       scheduleSweep();
     }
 
-    /** Returns the first name that waits, and moves it to the end of the line. */
+    /** Returns the name that gets this turn, and moves it to the end of the line. */
     private @Nullable Failing takeNext() {
-      Failing next = failing.values().stream().filter(name -> !name.waiting.isEmpty()).findFirst().orElse(null);
+      long now = owner.nanos();
+      Stream<Failing> waiting = failing.values().stream().filter(name -> !name.waiting.isEmpty());
+      Failing next =
+          (prefersFresh ? waiting.min(Comparator.comparingDouble(name -> name.staleness(now))) : waiting.findFirst())
+              .orElse(null);
       if (next != null) {
+        prefersFresh = !prefersFresh;
+        next.turns++;
         failing.remove(next.name);
         failing.put(next.name, next);
       }
@@ -239,8 +295,7 @@ public final class RetryBudget {
         attempt = next;
         Failing known = failing.get(name);
         if (known == null || !known.isRationed()) {
-          long limit = FREE_PAUSE.toNanos() * (known == null ? 1 : known.failures);
-          startIn(Duration.ofNanos((long) (limit * random.getAsDouble())));
+          startIn(known == null ? upTo(FREE_PAUSE) : freePause(known));
           return;
         }
         known.waiting.add(this);

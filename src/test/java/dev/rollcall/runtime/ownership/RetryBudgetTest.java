@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,9 +22,10 @@ class RetryBudgetTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private long nanos;
+  private DoubleSupplier jitter = () -> 0.5;
   private int earlyHeartbeats;
   private final Owner owner = new Owner(() -> new ClockReading(nanos, 0), () -> {}, null, failure -> {});
-  private final RetryBudget budget = new RetryBudget(owner, POLL, TIMEOUT, () -> 0.5, () -> earlyHeartbeats++);
+  private final RetryBudget budget = new RetryBudget(owner, POLL, TIMEOUT, () -> jitter.getAsDouble(), () -> earlyHeartbeats++);
   private final RetryBudget.Share locks = budget.newShare("locks");
   private final RetryBudget.Share actors = budget.newShare("actors");
   private final Set<String> unreadable = new HashSet<>();
@@ -89,7 +92,7 @@ class RetryBudgetTest {
     unreadable.add("new");
 
     owner.change(() -> attempt(locks, "new"));
-    pass(POLL);
+    pass(POLL.dividedBy(4));
 
     assertThat(attempts).filteredOn("new"::equals).hasSize(3);
   }
@@ -99,9 +102,46 @@ class RetryBudgetTest {
     fail(actors, "actor-", 300);
     fail(locks, "lock-", 2);
 
-    pass(POLL.multipliedBy(4));
+    pass(POLL.multipliedBy(8));
 
-    assertThat(attempts).doesNotHaveDuplicates().hasSize(4).contains("lock-0", "lock-1");
+    assertThat(attempts).hasSize(8).contains("lock-0", "lock-1").filteredOn(name -> name.startsWith("actor"))
+        .hasSize(4).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void a_name_that_has_failed_briefly_does_not_wait_behind_those_that_keep_failing() {
+    fail(locks, "lock-", 300);
+    unreadable.add("brief");
+    owner.change(() -> attempt(locks, "brief"));
+    pass(POLL.multipliedBy(3));
+
+    unreadable.remove("brief");
+    pass(POLL.multipliedBy(2));
+
+    assertThat(owner.read(() -> locks.isRationed(ActorId.of("brief")))).isFalse();
+  }
+
+  @Test
+  void third_attempts_and_repeated_releases_are_spread_so_that_names_share_no_transaction() {
+    Random random = new Random(1);
+    jitter = random::nextDouble;
+    unreadable.addAll(IntStream.range(0, 20).mapToObj(i -> "lock-" + i).toList());
+    owner.change(() -> unreadable.forEach(name -> attempt(locks, name)));
+    pass(Duration.ofMillis(15));
+    assertThat(attempts).as("two attempts each, and few third ones").hasSizeBetween(40, 45);
+    pass(MINUTE);
+
+    for (int release = 0; release < 2; release++) {
+      ActorId other = ActorId.of("other");
+      attempts.clear();
+      owner.change(() -> {
+        IntStream.range(0, 3).forEach(i -> actors.failed(other, true));
+        actors.succeeded(other);
+      });
+      pass(Duration.ZERO);
+      assertThat(attempts.size() >= 20).as("all at once").isEqualTo(release == 0);
+      pass(MINUTE);
+    }
   }
 
   @Test
@@ -158,6 +198,7 @@ class RetryBudgetTest {
   @Test
   void a_request_is_overdue_once_it_has_waited_for_a_poll_interval() {
     fail(actors, "actor-", 30);
+    fail(locks, "lock-", 30);
     ActorId requested = ActorId.of("requested");
     owner.change(() -> {
       IntStream.range(0, 3).forEach(i -> actors.failed(requested, true));
@@ -167,7 +208,7 @@ class RetryBudgetTest {
     pass(POLL.minusMillis(1));
     assertThat(attempts).doesNotContain("overdue");
     pass(Duration.ofMillis(1));
-    assertThat(attempts).contains("overdue").doesNotContain("retried");
+    assertThat(attempts).contains("overdue");
   }
 
   @Test
