@@ -108,6 +108,19 @@ class HostsActorsTest {
   }
 
   @Test
+  void without_any_host_the_primary_can_activate_the_actors_of_a_departed_member_but_not_of_a_live_one() {
+    ClusterMember primary = joined("first", builder -> builder);
+    ClusterMember other = joined("second", builder -> builder);
+    ACTORS.forEach(actor -> other.actors().activate(actor).join());
+    assertThatThrownBy(() -> primary.actors().activate(ACTORS.get(0)).join()).hasMessageContaining("PLACED_ELSEWHERE");
+
+    other.leave().join();
+
+    assertThat(ACTORS).map(actor -> primary.actors().activate(actor).join()).containsOnly(2L);
+    awaitAllAt(primary);
+  }
+
+  @Test
   void a_member_without_callbacks_runs_the_actors_that_it_activates() {
     ClusterMember member = joined("plain", builder -> builder);
 
