@@ -265,7 +265,7 @@ public final class MembersStage implements SimulationStage {
 
   private Run run(Trace witness) {
     String name = witness.header().model();
-    WitnessSchedule derived = new WitnessSchedule(witness, Math.abs((long) name.hashCode()), build);
+    WitnessSchedule derived = WitnessSchedule.reaching(witness, Math.abs((long) name.hashCode()), build);
     Simulation simulation = new Simulation(derived.schedule(), build, false);
     Supplier<Optional<String>> firstMiss = derived.firstMissIn(simulation);
     Set<String> taken = new HashSet<>();

@@ -53,6 +53,7 @@ public final class WitnessSchedule {
   private static final Duration TICK = Duration.ofMillis(250);
   private static final Duration CALLS_LAST = Duration.ofSeconds(3);
   private static final int CALLS = 3;
+  private static final int STEP_DOWN_SEEDS = 12;
 
   private final boolean isOfElections;
   private final Protocol protocol;
@@ -70,6 +71,20 @@ public final class WitnessSchedule {
   /** Returns whether the trace is about whole members, rather than one of their pure machines. */
   public static boolean fits(Trace trace) {
     return trace.header().vars().contains("registry") && trace.steps() > 0;
+  }
+
+  /**
+   * Returns the schedule of the first seed from the given one on that reaches the witness, or else of the last one
+   * tried. Only a trace with a step-down needs several: a primary checks for that once per poll interval, so the phases
+   * of the members' timers decide whether a vote comes first.
+   */
+  public static WitnessSchedule reaching(Trace trace, long firstSeed, MemberBuild build) {
+    int seeds = contains(trace.states(), Set.of("PrimaryStepDown")) ? STEP_DOWN_SEEDS : 1;
+    WitnessSchedule tried = new WitnessSchedule(trace, firstSeed, build);
+    for (int i = 1; i < seeds && tried.isPossible && tried.firstMiss.isPresent(); i++) {
+      tried = new WitnessSchedule(trace, firstSeed + i, build);
+    }
+    return tried;
   }
 
   public WitnessSchedule(Trace trace, long seed, MemberBuild build) {
