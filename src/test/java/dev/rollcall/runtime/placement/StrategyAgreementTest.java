@@ -53,7 +53,7 @@ class StrategyAgreementTest {
   }
 
   static Stream<Arguments> differentStrategies() {
-    PlacementStrategy custom = new LeastLoaded()::choose;
+    PlacementStrategy custom = (candidates, loads) -> new LeastLoaded().choose(candidates, loads);
     return Stream.of(Arguments.of(new LeastLoaded(), ZONES), Arguments.of(ZONES, LeastLoaded.acrossZones("rack")),
         Arguments.of(ZONES, LeastLoaded.byCapacity("zone")), Arguments.of(new LeastLoaded(20), new LeastLoaded(30)),
         Arguments.of(new LeastLoaded(), custom), Arguments.of(custom, new LeastLoaded()));
