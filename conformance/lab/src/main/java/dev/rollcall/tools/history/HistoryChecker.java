@@ -130,8 +130,9 @@ public final class HistoryChecker {
   public void accept(Event event) {
     position++;
     Member member = member(event.source());
-    if (member.isLeaveOverdue && !event.source().isExact()) {
-      // On real threads, only the earliest end of the drain is known. Work can still start before the actual one.
+    if (member.isLeaveOverdue) {
+      // Only the earliest end of the drain is known, because it begins late if the member's thread is waiting for the
+      // store. Work can still start before the actual end.
       member.leaveOverdueAt = position + 1;
     }
     starts.accept(event, position);

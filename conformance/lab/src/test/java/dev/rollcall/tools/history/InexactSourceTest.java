@@ -48,8 +48,8 @@ class InexactSourceTest extends HistoryFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, false, false", "false, true, true", "true, false, true"})
-  void only_on_real_threads_does_an_overdue_leave_excuse_later_work_and_only_until_the_next_join(
+  @CsvSource({"false, false, false", "false, true, true", "true, false, false", "true, true, true"})
+  void an_overdue_leave_excuses_later_work_only_until_the_next_join(
       boolean isExact, boolean hasJoined, boolean isViolation) {
     Source source = member(isExact);
     checker.accept(new Event.Happened(source, Fact.ASKED_TO_LEAVE));
