@@ -25,7 +25,8 @@ class RetryBudgetTest {
   private DoubleSupplier jitter = () -> 0.5;
   private int earlyHeartbeats;
   private final Owner owner = new Owner(() -> new ClockReading(nanos, 0), () -> {}, null, failure -> {});
-  private final RetryBudget budget = new RetryBudget(owner, POLL, TIMEOUT, () -> jitter.getAsDouble(), () -> earlyHeartbeats++);
+  private final RetryBudget budget =
+      new RetryBudget(owner, POLL, TIMEOUT, () -> jitter.getAsDouble(), () -> earlyHeartbeats++);
   private final RetryBudget.Share locks = budget.newShare("locks");
   private final RetryBudget.Share actors = budget.newShare("actors");
   private final Set<String> unreadable = new HashSet<>();

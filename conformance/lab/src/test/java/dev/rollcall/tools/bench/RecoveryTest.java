@@ -3,7 +3,10 @@ package dev.rollcall.tools.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.runtime.Environments;
+import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
+import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import dev.rollcall.tools.simulate.schedule.Schedule;
 import dev.rollcall.tools.simulate.schedule.ScheduleFile;
 import dev.rollcall.tools.simulate.schedule.Simulation;
@@ -61,14 +64,16 @@ class RecoveryTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @CsvSource({
-      "50, 25102", "1014, 20342", "11115, 23401", "10985, 17871", "300886, 15326", "607129, 17296", "607428, 17016",
+      "50, 25102", "1014, 20339", "11115, 23401", "10985, 17871", "300886, 15326", "607129, 17296", "607428, 17016",
       "1165, 16715", "6049, 28566"})
   void fault_schedules_that_used_to_cause_slow_recovery_now_stay_within_the_recovery_time_bound(long seed,
       long tookMillis) throws IOException {
     String file = "/recovery/seed-" + seed + ".json";
     String text = new String(RecoveryTest.class.getResourceAsStream(file).readAllBytes(), StandardCharsets.UTF_8);
-    SimulationResult result =
-        new Simulation(ScheduleFile.read(file, text), MemberActions.STANDARD, false).run();
+    // The faults begin at once, and are meant for members, so the joins must not wait for probes.
+    MemberBuild build = Builds.withEnvironment(
+        all -> Environments.withOptions(all, options -> options.withJoinAwaitsProbes(Optional.of(false))));
+    SimulationResult result = new Simulation(ScheduleFile.read(file, text), build, false).run();
     assertThat(result.violations()).isEmpty();
     assertThat(result.recovery().took().orElseThrow().toMillis()).as("the pinned recovery time").isEqualTo(tookMillis);
   }

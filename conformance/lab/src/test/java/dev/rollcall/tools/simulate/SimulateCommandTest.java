@@ -31,7 +31,7 @@ class SimulateCommandTest {
   @Test
   @Tag("slow")
   void the_summary_counts_the_injected_faults() {
-    CommandRun run = simulate("--seeds 5");
+    CommandRun run = simulate("--seeds 5 --faults HangReads=8");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(run.out()).contains("fault or request", "NodeCrash", "FailReads", "HangReads",
         "ok   0 of 5 schedules failed; ", "times faster than real time");

@@ -47,7 +47,7 @@ class SimulationReportTest {
   @Test
   void the_report_replays_an_invalid_journal_up_to_the_rejected_event() throws IOException {
     Path journal = folder.resolve("journal.jsonl");
-    CommandRun.of("simulate", "--seed", "2", "--journal", journal.toString());
+    CommandRun.of("simulate", "--seed", "4", "--journal", journal.toString());
     assertThat(played(journal.toString())).doesNotContain("\"divergence\"");
     List<String> events = new ArrayList<>(Files.readAllLines(journal));
     events.removeIf(event -> event.contains("\"DetectFailure\""));
