@@ -100,13 +100,13 @@ class MembersStageTest {
 
   @Test
   void a_witness_is_missed_if_members_take_its_steps_in_another_order() throws IOException {
-    // A member steps down as soon as its lease expires, but the trace elects the successor first.
-    SimulationStage.Result result = run(MemberActions.STANDARD, "FormerPrimaryStepsDownWhileCut");
+    // A successor is elected as soon as the leave begins, but the trace completes the leave first.
+    SimulationStage.Result result = run(MemberActions.STANDARD, "PrimaryLeavesAndSuccessorIsElected");
 
     assertThat(result.failure()).isEmpty();
     assertThat(result.row().note()).startsWith("0 of 1 witness reached");
-    assertThat(result.missed().get("FormerPrimaryStepsDownWhileCut")).contains("PrimaryStepDown");
-    assertThat(TRACES.resolve("missed-by-members.txt")).content().contains("FormerPrimaryStepsDownWhileCut: ");
+    assertThat(result.missed().get("PrimaryLeavesAndSuccessorIsElected")).contains("ElectPrimary");
+    assertThat(TRACES.resolve("missed-by-members.txt")).content().contains("PrimaryLeavesAndSuccessorIsElected: ");
   }
 
   @Test
