@@ -1,9 +1,11 @@
 package dev.rollcall.conformance.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Summary;
 import dev.rollcall.conformance.report.Verdict;
 import java.io.ByteArrayOutputStream;
@@ -80,6 +82,23 @@ class OtherStoreTest extends DoorVerification {
         new Implementation(Door.factory(), List.of(), List.of(elsewhere(Optional.of(Door.factory()))));
     Verdict verdict = verify(new Systems(Map.of("door", CORRECT, "other", other)), options("out", 1));
     assertThat(summary(verdict)).contains("--   door on Elsewhere not run").doesNotContain("ok   on Elsewhere");
+  }
+
+  @Test
+  void a_name_that_cannot_run_on_the_requested_store_is_refused() throws IOException {
+    Implementation onStore =
+        new Implementation(Door.factory(), List.of(), List.of(elsewhere(Optional.of(Door.factory()))));
+    Systems doorWithout = new Systems(Map.of("door", CORRECT, "other", onStore));
+    for (String name : List.of("door", "Small")) {
+      assertThatThrownBy(() -> Plan.choose(options("out", 1), doorWithout, List.of(name)))
+          .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining(name + " has no adapter for Elsewhere");
+    }
+
+    Systems doorWith = new Systems(Map.of("door", onStore));
+    assertThat(Plan.choose(options("out", 1), doorWith, List.of("Small")).models()).hasSize(1);
+    door.replacing("models.json", "\"covering\": true", "\"conformance\": false");
+    assertThatThrownBy(() -> Plan.choose(options("out", 1), doorWith, List.of("Small")))
+        .hasMessageContaining("model Small checks only the specification, so it cannot run on Elsewhere");
   }
 
   @Test
