@@ -15,6 +15,7 @@ import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Scope;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.tlc.ActionProperties;
 import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.tlc.Tlc;
@@ -78,17 +79,13 @@ final class DeepExploration {
         .filter(read -> read.fits(factory)).orElseThrow(() -> new BadInputException(
             model.name() + " cannot be explored without TLC; take it out of the set \"deep\""));
     Set<String> properties = model.config(workspace.specDir()).properties();
-    Set<String> unchecked = new TreeSet<>(properties);
     ClosedExplorer.Options options =
         ClosedExplorer.Options.DEFAULT.withThreads(workspace.threads()).withTime(time).withProperties(properties);
     Exploration found = Workspace.show("deep", model, shown -> Tlc.withActionProperties(
         ModelCheck.runOf(workspace.specDir(), model, ofTlc -> {}),
-        evaluators -> Explorer.run(closed, new Checking(factory, evaluators, unchecked),
+        evaluators -> Explorer.run(closed, new Checking(factory, evaluators, properties),
             ExploreOptions.ALL.withChecks(EnumSet.of(Check.REFUSAL)), List.of(), options.withProgress(shown))));
     print(model, found);
-    if (!unchecked.isEmpty()) {
-      System.out.println("     not checked on the implementation: " + String.join(", ", unchecked));
-    }
     if (found.divergence().isEmpty()) {
       return Rollcall.VERIFIED;
     }
@@ -98,10 +95,10 @@ final class DeepExploration {
   }
 
   /**
-   * A factory that gives each system an evaluator of the action properties. It removes the properties that the system
-   * checks from {@code unchecked}.
+   * A factory that gives each system an evaluator of the action properties. It refuses a system that cannot check all
+   * {@code properties}, because no other run checks them in this model.
    */
-  record Checking(ExplorableSystem.Factory plain, Supplier<ActionProperties> evaluators, Set<String> unchecked)
+  record Checking(ExplorableSystem.Factory plain, Supplier<ActionProperties> evaluators, Set<String> properties)
       implements ExplorableSystem.Factory {
     @Override
     public Set<String> variables() {
@@ -111,11 +108,18 @@ final class DeepExploration {
     @Override
     public synchronized ExplorableSystem start(TraceHeader header, TraceState first) {
       ClosedSystem system = (ClosedSystem) plain.start(header, first);
+      Set<String> unchecked = new TreeSet<>(properties);
       unchecked.removeAll(system.properties());
       if (system instanceof ClusterAdapter adapter) {
         ActionProperties formulas = evaluators.get();
         adapter.checkStepsWith(formulas);
         formulas.names().forEach(unchecked::remove);
+      }
+      if (!unchecked.isEmpty()) {
+        system.close();
+        throw new UnreplayableTraceException("model " + header.model() + " has properties that --deep cannot check: it "
+            + "checks only action properties, and the invariants that the implementation asserts. Remove these from the "
+            + "model's configuration, as with: WITHOUT " + String.join(" ", unchecked));
       }
       return system;
     }

@@ -17,6 +17,8 @@ import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.mutants.ProductionMutants;
 import java.io.IOException;
@@ -24,9 +26,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,13 +79,27 @@ class DeepExplorationTest {
     TlcRun run = runOf("QuickSplit");
     ClosedModel model = ClosedModel.read(run, "QuickSplit", Set.of()).orElseThrow();
     MembershipFactory flawed = new MembershipFactory(ProductionMutants.protocols().get("MarkNodeFailed.quorum"));
-    Set<String> unchecked = new TreeSet<>(Set.of("NoSplitBrain", "MinorityDecidesNothing", "ImplementsContract"));
-    ClosedExplorer.Options options =
-        ClosedExplorer.Options.DEFAULT.withThreads(2).withProperties(Set.copyOf(unchecked));
+    Set<String> properties = Set.of("NoSplitBrain", "MinorityDecidesNothing");
+    ClosedExplorer.Options options = ClosedExplorer.Options.DEFAULT.withThreads(2).withProperties(properties);
     Exploration found = Tlc.withActionProperties(run,
-        evaluators -> Explorer.run(model, new DeepExploration.Checking(flawed, evaluators, unchecked),
+        evaluators -> Explorer.run(model, new DeepExploration.Checking(flawed, evaluators, properties),
             ExploreOptions.ALL.withChecks(Set.of(Check.REFUSAL)), List.of(), options));
     assertThat(found.divergence().orElseThrow().text("")).contains("MinorityDecidesNothing", "MarkNodeFailed");
-    assertThat(unchecked).containsExactly("ImplementsContract");
+  }
+
+  @Test
+  void the_deep_models_list_only_properties_that_can_be_checked_without_tlc() throws IOException {
+    CommandRun run = CommandRun.of("verify", "--deep", "--minutes", "1", "--spec=" + withSmallBounds(), "--out=" + temp);
+
+    assertThat(run.exit()).as(run.err()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(run.out()).contains("ok   HigherBounds", "ok   FourNodes");
+  }
+
+  private Path withSmallBounds() throws IOException {
+    Path copy = temp.resolve("tla");
+    PathUtils.copyDirectory(SPEC, copy);
+    Path configs = copy.resolve("configs/membership.cfgs");
+    Files.writeString(configs, Files.readString(configs).replace("MaxViewNumber = 6", "MaxViewNumber = 0"));
+    return copy;
   }
 }

@@ -73,18 +73,23 @@ class TinyModelTest {
 
   @Test
   @Tag("slow")
-  void deep_verification_explores_the_implementation_and_lists_unchecked_properties() throws IOException {
+  void deep_verification_explores_the_implementation_and_refuses_properties_that_it_cannot_check() throws IOException {
     CommandRun none = run("verify", "--deep", "--minutes", "1");
     assertThat(none.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(none.err()).contains("no model of", "is in the set \"deep\"");
 
     Files.writeString(specs.resolve("models.json"),
         TinyModel.MODELS.replace("\"set\": \"quick\"", "\"set\": \"deep\""));
+    CommandRun refused = run("verify", "--deep", "--minutes", "1");
+    assertThat(refused.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(refused.err()).contains("model Tiny has properties that --deep cannot check", "WITHOUT TypeOK")
+        .doesNotContain("NoSplitBrain");
+
+    Path config = specs.resolve("Tiny.cfg");
+    Files.writeString(config, Files.readString(config).replace("TypeOK", ""));
     CommandRun done = run("verify", "--deep", "--minutes", "1");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
-    assertThat(done.out())
-        .contains("29 states", "8 steps deep, explored exhaustively", "not checked on the implementation: TypeOK")
-        .doesNotContain("NoSplitBrain");
+    assertThat(done.out()).contains("29 states", "8 steps deep, explored exhaustively");
   }
 
   @Test
