@@ -3,6 +3,8 @@ package dev.rollcall.tools.simulate;
 import static dev.rollcall.conformance.report.TextLayout.count;
 
 import dev.rollcall.NodeId;
+import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextLayout;
@@ -127,10 +129,17 @@ public final class MembersStage implements SimulationStage {
     return "members";
   }
 
+  /** @throws BadSpecException if the module for journals is missing, and the manifest requires intact files */
   @Override
   public Optional<String> whyNot(VerifyOptions options) {
-    return Files.exists(options.specDir().resolve("TraceElections.tla")) ? Optional.empty()
-        : Optional.of(options.specDir() + " has no TraceElections.tla, against which journals are validated");
+    if (Files.exists(options.specDir().resolve("TraceElections.tla"))) {
+      return Optional.empty();
+    }
+    String reason = options.specDir() + " has no TraceElections.tla, against which journals are validated";
+    if (Manifest.read(options.specDir()).filesMustBeIntact()) {
+      throw new BadSpecException(reason + "; restore it from version control");
+    }
+    return Optional.of(reason);
   }
 
   @Override

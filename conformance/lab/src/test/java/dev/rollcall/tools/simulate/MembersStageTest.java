@@ -1,12 +1,14 @@
 package dev.rollcall.tools.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.PrimaryInfo;
+import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.trace.ItfReader;
@@ -53,6 +55,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,12 +84,24 @@ class MembersStageTest {
   }
 
   @Test
-  void the_stage_does_not_apply_to_a_specification_that_cannot_validate_journals() {
+  void the_stage_does_not_apply_to_a_specification_that_cannot_validate_journals() throws IOException {
     Function<Path, VerifyOptions> options =
         spec -> new VerifyOptions(spec, TRACES, out, ModelSet.QUICK, 1, 1, "rollcall", false, true);
+    Files.writeString(out.resolve("models.json"), "{}");
 
     assertThat(new MembersStage().whyNot(options.apply(out))).get().asString().contains("TraceElections.tla");
     assertThat(new MembersStage().whyNot(options.apply(Path.of("../../tla")))).isEmpty();
+  }
+
+  @Test
+  void deleting_the_module_for_journals_does_not_turn_the_stage_off() throws IOException {
+    Path spec = out.resolve("tla");
+    PathUtils.copyDirectory(Path.of("../../tla"), spec);
+    Files.delete(spec.resolve("TraceElections.tla"));
+    VerifyOptions options = new VerifyOptions(spec, TRACES, out, ModelSet.QUICK, 1, 1, "rollcall", false, true);
+
+    assertThatThrownBy(() -> new MembersStage().whyNot(options)).isInstanceOf(BadSpecException.class)
+        .hasMessageContainingAll("TraceElections.tla", "restore it");
   }
 
   @Test
