@@ -5,9 +5,6 @@ on:
     branches: [main] # Other branches run once, as their pull request.
   pull_request:
   merge_group:
-  schedule:
-    - cron: "17 2 * * *"
-  workflow_dispatch:
 
 permissions:
   contents: read
@@ -23,7 +20,6 @@ env:
 jobs:
   check:
     name: ${{ matrix.step }} on JDK ${{ matrix.jdk }}
-    if: github.event_name == 'push' || github.event_name == 'pull_request' || github.event_name == 'merge_group'
     runs-on: ubuntu-latest
     timeout-minutes: ${{ matrix.minutes }}
     strategy:
@@ -43,7 +39,7 @@ jobs:
           - {step: slow, jdk: 17, minutes: 80}
           - {step: realtime, jdk: 17, minutes: 40}
           - {step: tests, jdk: 25, minutes: 30}
-    steps: &run-step
+    steps:
       - uses: actions/checkout@v6
       - name: Fetch the previous release
         run: git fetch --depth=1 origin "$(cat .ci/previous-release)"
@@ -76,27 +72,8 @@ jobs:
             **/target/failsafe-reports
           if-no-files-found: ignore
 
-  newer-jdks:
-    name: ${{ matrix.step }} on JDK ${{ matrix.jdk }}, nightly
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: ${{ matrix.minutes }}
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - {step: quick, jdk: 21, minutes: 30}
-          - {step: tests, jdk: 21, minutes: 30}
-          - {step: slow, jdk: 21, minutes: 80}
-          - {step: realtime, jdk: 21, minutes: 40}
-          - {step: quick, jdk: 25, minutes: 30}
-          - {step: slow, jdk: 25, minutes: 80}
-          - {step: realtime, jdk: 25, minutes: 40}
-    steps: *run-step
-
   foundationdb:
     name: ${{ matrix.step }} on FoundationDB
-    if: github.event_name == 'push' || github.event_name == 'pull_request' || github.event_name == 'merge_group'
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:
@@ -134,100 +111,5 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.step }}
-          path: *reports
-          if-no-files-found: ignore
-
-  full:
-    name: ${{ matrix.step }}, for the full set
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: ${{ matrix.minutes }}
-    strategy:
-      fail-fast: false
-      matrix:
-        # Keep each time limit at twice what the step takes on two cores. GitHub allows at most 360 minutes.
-        include:
-          - {step: full-membership, jdk: 17, minutes: 240}
-          - {step: full-migration, jdk: 17, minutes: 100}
-          - {step: full-others, jdk: 17, minutes: 90}
-          # Only a run of all systems, in any set, finds a theorem in a module that none of them loads.
-          - {step: quick, jdk: 17, minutes: 30}
-    steps: *run-step
-
-  nightly:
-    name: ${{ matrix.step }}, nightly
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - {step: seeded-tests}
-          - {step: seeded-slow}
-          - {step: seeded-specs}
-          - {step: seeded-class}
-          - {step: seeded-exec}
-          - {step: search}
-          - {step: endurance}
-          - {step: coverage}
-    env:
-      SEED: ${{ github.run_number }}000 # Each run has its own seed, and a rerun has the same one.
-      FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
-    steps:
-      - uses: actions/checkout@v6
-      - name: Fetch the previous release
-        run: git fetch --depth=1 origin "$(cat .ci/previous-release)"
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
-      # The client is installed. The server is only unpacked: tests start and stop it themselves.
-      - name: Install libfdb_c and fdbcli
-        run: |
-          releases=https://github.com/apple/foundationdb/releases/download/$FDB_VERSION
-          for package in clients server; do
-            curl -fsSL --retry 3 -o "/tmp/$package.deb" "$releases/foundationdb-${package}_$FDB_VERSION-1_amd64.deb"
-          done
-          sudo dpkg -i /tmp/clients.deb
-          dpkg-deb -x /tmp/server.deb /tmp/foundationdb
-          "$FDB_SERVER" --version # Without it, DatabaseFaultsTest would only be reported as not run.
-      - run: .ci/run ${{ matrix.step }}
-      - if: always()
-        uses: actions/upload-artifact@v6
-        with:
-          name: ${{ matrix.step }}
-          path: *reports
-          if-no-files-found: ignore
-
-  newer-tlc:
-    name: With the official TLC ${{ matrix.release }}
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
-    timeout-minutes: 80
-    strategy:
-      fail-fast: false
-      matrix:
-        # The latest stable one, and the one that is built from each change of TLC.
-        release: [v1.7.4, v1.8.0]
-    env:
-      TLA2TOOLS: /tmp/tla2tools.jar
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
-      - name: Download the official jar
-        run: |
-          curl -fsSL --retry 3 -o "$TLA2TOOLS" \
-            "https://github.com/tlaplus/tlaplus/releases/download/${{ matrix.release }}/tla2tools.jar"
-      - run: .ci/run other-tlc
-      - if: always()
-        uses: actions/upload-artifact@v6
-        with:
-          name: other-tlc-${{ matrix.release }}
           path: *reports
           if-no-files-found: ignore

@@ -6,6 +6,7 @@ on:
   push:
     branches: [main] # Other branches run once, as their pull request.
   pull_request:
+  merge_group:
 
 permissions:
   contents: read

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the manual, the samples and the workflow set up the same FoundationDB. */
+/** Checks that the manual, the samples and the workflows set up the same FoundationDB. */
 class FoundationDbSetupTest {
   private static final String GETTING_STARTED = "docs/getting-started.md";
   private static final String COMPOSE = "docs/compose/compose.yaml";
@@ -19,8 +19,8 @@ class FoundationDbSetupTest {
 
   /** Pages of measurements are not listed: they name the version that was measured. */
   @ParameterizedTest
-  @ValueSource(strings = {GETTING_STARTED, COMPOSE, WORKFLOW, "src/it/service/pom.xml",
-      "src/main/java/dev/rollcall/store/fdb/ClientMissingException.java"})
+  @ValueSource(strings = {GETTING_STARTED, COMPOSE, WORKFLOW, ".github/workflows/nightly.yml",
+      "src/it/service/pom.xml", "src/main/java/dev/rollcall/store/fdb/ClientMissingException.java"})
   void every_installation_uses_the_version_of_the_build(String file) throws IOException {
     String version = matches("pom.xml", "(?<=<fdb-java.version>)[^<]+").get(0);
     assertThat(matches(file, "(?<![\\d.])7\\.\\d+\\.\\d+")).as("FoundationDB's versions in %s", file)

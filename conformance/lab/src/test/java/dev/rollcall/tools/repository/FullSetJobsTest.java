@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the parallel jobs of the GitHub workflow together do all that {@code verify --full} does. */
+/** Checks that the parallel jobs of the nightly workflow together do all that {@code verify --full} does. */
 class FullSetJobsTest {
   private static final Path ROOT = Path.of("../..");
   private static final Path SPEC = ROOT.resolve("tla");
@@ -37,10 +37,10 @@ class FullSetJobsTest {
 
   @BeforeAll
   static void readJobs() throws IOException {
-    String workflow = Files.readString(ROOT.resolve(".github/workflows/ci.yml"));
+    String workflow = Files.readString(ROOT.resolve(".github/workflows/nightly.yml"));
     String script = Files.readString(ROOT.resolve(".ci/run"));
     for (String step : groups(groups(workflow, "^  full:\n((?:    .*\n)+)").get(0), "^ +- \\{step: ([a-z-]+)")) {
-      String command = groups(script, "^step_" + step + "\\(\\) \\{\n[^}]*^  scripts/verify (.*)").get(0);
+      String command = groups(script, "^step_" + step + "\\(\\) \\{\n[^}]*^  verify (.*)").get(0);
       List<String> names = Stream.of(command.split(" ")).filter(word -> !word.startsWith("--")).toList();
       JOBS.add(new Job(command.contains("--full"), Scope.of(names, MANIFEST, SPEC)));
     }
