@@ -80,7 +80,8 @@ class RollcallTest {
       "replay", "mutants", "journal", "completion"})
   void the_help_of_a_command_explains_its_exit_codes(String command) {
     assertThat(command.isEmpty() ? execute("--help") : execute(command, "--help")).isZero();
-    assertThat(out).contains("Usage: rollcall", "Exit codes: 0 verified, 1 violation found, 2 bad usage or input.");
+    assertThat(out).contains("Usage: rollcall").containsIgnoringWhitespaces(
+        "Exit codes: 0 verified, 1 violation found, 2 bad usage or input, such as an error in the specification.");
     assertThat(err).isEmpty();
   }
 
