@@ -10,10 +10,7 @@ import dev.rollcall.store.ReadView;
  * over, the check throws. If a successor takes over before the commit, the commit fails with a conflict. See
  * {@code docs/fencing.md}.
  *
- * <p>If a running machine is cloned, the fences of both copies pass. The copy whose heartbeat comes second stops
- * providing fences, normally within one heartbeat interval. If the commit of that heartbeat has an unknown outcome, it
- * can mistake the other copy's heartbeat for its own, and continue for another interval. Its earlier steps are not
- * undone: an actor that it activated is placed on the other copy, and if it began to leave, the other must restart.
+ * <p>A fence does not protect against cloned machines or lost commits; see {@code docs/guarantees.md}.
  */
 public interface Fence {
 

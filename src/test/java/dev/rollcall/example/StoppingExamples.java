@@ -1,13 +1,10 @@
 package dev.rollcall.example;
 
 import dev.rollcall.ClusterMember;
-import dev.rollcall.MemberSettings;
-import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
-import java.time.Duration;
 
-/** The shutdown examples of docs/members.md, other than {@link ClusterBeans}. */
+/** The shutdown hook of docs/members.md. With Spring, use {@link ClusterBeans} instead. */
 final class StoppingExamples {
   private StoppingExamples() {}
 
@@ -19,11 +16,5 @@ final class StoppingExamples {
     }));
     member.join().join();
     return member;
-  }
-
-  static ClusterMember.Builder drainInTime(ClusterMember.Builder builder) {
-    MembershipConfig config = MembershipConfig.DEFAULT;
-    builder.config(config).settings(MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(15)));
-    return builder;
   }
 }

@@ -18,7 +18,15 @@
  *   <li>A lock or a campaign may be refused only if the application's calls, the lease or the node's record explain
  *       it.
  *   <li>A lock's {@code lost()} may be late while its process is paused or suspended.
- *   <li>So may {@code leaseLost}, and also while another callback occupies the listener's executor.
+ *   <li>So may {@code leaseLost}, and also during {@code close()}, or while another callback occupies the listener's
+ *       executor. It is due when the lease ends on the monotonic clock.
+ *   <li>A drain begins late if the member is waiting for the store. So once {@code drainTimeout} has passed since
+ *       {@code leave()}, that leave may also give up work that starts later.
+ *   <li>For ten seconds after a link breaks, a member may still count that peer towards its quorum. When it marks a
+ *       node as failed, it may count the peer until a probe of it has failed.
+ *   <li>Recovery may exceed its time bound while a member backs off, because its node has failed repeatedly or an actor
+ *       has failed to start.
+ *   <li>A process need not recover once another process has taken over its node id.
  * </ul>
  *
  * <p>On real threads, the checks rely on the lease that the member reports.
