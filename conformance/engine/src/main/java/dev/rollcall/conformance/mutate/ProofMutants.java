@@ -108,7 +108,7 @@ public final class ProofMutants {
     MutantProof original;
     try {
       unmutated = Tlc.read(run);
-      original = new MutantProof(unmutated, name -> proof.left() == null || proof.left().contains(name));
+      original = new MutantProof(unmutated, proof.left()::contains);
     } catch (SpecErrorException | UnprovableException e) {
       selected.keySet().forEach(mutant -> found.accept(failed(mutant, e)));
       return;

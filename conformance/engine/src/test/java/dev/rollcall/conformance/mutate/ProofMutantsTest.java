@@ -64,7 +64,7 @@ class ProofMutantsTest {
   }
 
   @Test
-  void an_unproved_property_of_a_mutant_falls_back_to_tlc_unless_the_manifest_requires_a_proof() {
+  void an_unproved_property_of_a_mutant_falls_back_to_tlc_only_if_the_manifest_lists_it() {
     door.replacing("Door.tla", "UsesAreLimited ==", """
         Nested(S) == []((\\A a, b \\in S : a = b) /\\ \\A c \\in Clients : uses[c] > MaxUses => holder = {})
         NotInductive == Nested(holder)
@@ -73,12 +73,12 @@ class ProofMutantsTest {
             "PROPERTY NotInductive");
     Manifest.Mutant listed = mutant("Acquire.free", "NotInductive", "left to TLC");
     Manifest.Mutant unlisted = mutant("Acquire.free", "NotInductive", null);
-    Manifest.Proof strict = new Manifest.Proof("Any", "Door", "Any.cfg", ModelSet.QUICK, Set.of(), null);
+    Manifest.Proof leaving = new Manifest.Proof("Any", "Door", "Any.cfg", ModelSet.QUICK, Set.of("NotInductive"), null);
 
-    assertThat(run(listed, unlisted)).extracting(Result::finding)
+    assertThat(new ProofMutants(door.directory(), List.of(leaving), temp.resolve("work"))
+        .run(List.of(listed, unlisted), 2, result -> {})).extracting(Result::finding)
         .containsExactly("proved, too: left to TLC", "NotInductive may not hold after Acquire");
-    assertThat(new ProofMutants(door.directory(), List.of(strict), temp.resolve("work")).run(List.of(listed), 1,
-        result -> {})).singleElement().extracting(Result::finding).asString().startsWith("inconclusive");
+    assertThat(run(listed)).singleElement().extracting(Result::finding).asString().startsWith("inconclusive");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.prove.CrossCheck;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict.CrossCheckRow;
 import dev.rollcall.conformance.report.Verdict.ProofRow;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +77,7 @@ class ProofsTest {
     write("Room.cfg", CONFIGURATION);
     write("models.json", """
         {"models": [], "walks": [], "witnesses": [], "mutants": [],
-         "proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "set": "quick"}]}
+         "proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "set": "quick", "left": ["Few"]}]}
         """);
   }
 
@@ -198,14 +201,13 @@ class ProofsTest {
   }
 
   @Test
-  void a_non_inductive_cardinality_invariant_is_an_error_only_if_the_manifest_requires_it_to_be_proved()
-      throws IOException {
+  void a_non_inductive_cardinality_invariant_is_an_error_unless_the_manifest_lists_it() throws IOException {
     String manifest = "{\"proofs\": [{\"name\": \"Safety\", \"module\": \"Room\", \"cfg\": \"Room.cfg\", "
         + "\"set\": \"quick\", \"left\": [%s]}]}";
     write("Room.tla", ROOM.replace("Few == Size", "Few == Cardinality"));
     write("Room.cfg", CONFIGURATION.replace("HolderIsInside", ""));
-    assertThat(proof().problems()).isEmpty();
-    write("models.json", manifest.formatted(""));
+    write("models.json", manifest.replace(", \"left\": [%s]", ""));
+    assertThat(proof().row().passed()).isFalse();
     assertThat(proof().problems()).satisfiesExactly(
         problem -> assertThat(problem.text()).contains("after Enter(c = ", "TLC confirms this counterexample."),
         problem -> assertThat(problem.text()).startsWith("Safety: Few is not proved, because it counts")
@@ -218,13 +220,26 @@ class ProofsTest {
   }
 
   @Test
+  void the_quick_set_checks_an_unlisted_liveness_property_beyond_its_usual_bound() throws IOException {
+    write("Room.tla", ROOM.replace("====", "Empties == WF_vars(Next) => []<>(holder = None)\n===="));
+    write("Room.cfg", "SPECIFICATION Spec INVARIANT TypeOK PROPERTY Empties CONSTANTS None = None Clients = {"
+        + IntStream.range(0, 600).mapToObj(client -> "c" + client).collect(Collectors.joining(", ")) + "}");
+    VerifyOptions options = options(temp, false);
+    JobFindings.Proof proof = new ProofJob(options.files(), SetPolicy.of(ModelSet.QUICK), options.command())
+        .run(new Manifest.Proof("Safety", "Room", "Room.cfg", ModelSet.QUICK), 1, shown -> {});
+    assertThat(proof.problems()).isEmpty();
+    assertThat(proof.row().crossCheck().transitions()).isGreaterThan(CrossCheck.QUICK_BOUND);
+  }
+
+  @Test
   void tlc_skips_the_proved_properties_in_a_model_to_which_the_proof_applies() throws IOException {
     String manifest =
         """
             {"models": [{"name": "Small", "system": "room", "module": "Room", "cfg": "Room.cfg", "set": "quick", "workers": 1,
                          "distinct": 3, "transitions": 4, "actions": {}, "depth": 2, "covering": false, "about": "",
                          "liveness": true, "faults": false, "mutants": false, "digest": "", "specHash": ""}],
-             "proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "set": "quick", "covers": ["Small"]}]}
+             "proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "set": "quick", "left": ["Few"],
+                         "covers": ["Small"]}]}
             """;
     write("models.json", manifest);
     assertThat(run(false).models()).singleElement().satisfies(model -> {
@@ -253,7 +268,8 @@ class ProofsTest {
   void tlc_checks_the_rechecked_properties_also_in_a_covered_model() throws IOException {
     String manifest = """
         {"models": [{"name": "Room", "system": "room", "module": "Room", "conformance": false}],
-         "proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "covers": ["Room"], "rechecked": ["%s"]}]}
+         "proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "left": ["Few"], "covers": ["Room"],
+                     "rechecked": ["%s"]}]}
         """;
     write("models.json", manifest.formatted("HolderIsInside"));
     assertThat(run(false).models()).singleElement().satisfies(model -> {
@@ -289,7 +305,7 @@ class ProofsTest {
   @Test
   void the_results_of_running_the_proofs_on_spec_mutants_are_cached() throws IOException {
     write("models.json", """
-        {"proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "set": "quick"}],
+        {"proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "set": "quick", "left": ["Few"]}],
          "mutants": [{"name": "Enter.free", "drops": "holder = None", "module": "Room", "cfg": "Room.cfg",
                       "set": "quick", "violates": "HolderIsInside"}]}
         """);

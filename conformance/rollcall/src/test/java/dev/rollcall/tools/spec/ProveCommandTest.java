@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,8 +52,9 @@ class ProveCommandTest {
       CONSTRAINT Bounds
       INVARIANTS TypeOK OneHolder FewHolders
       """;
+  private static final String LEFT = ", \"left\": [\"FewHolders\"]";
   private static final String MODELS = """
-      {"proofs": [{"name": "AnyClients", "module": "Lock", "cfg": "Lock.cfg", "set": "quick"}]}
+      {"proofs": [{"name": "AnyClients", "module": "Lock", "cfg": "Lock.cfg", "set": "quick", "left": ["FewHolders"]}]}
       """;
 
   @TempDir
@@ -88,8 +90,8 @@ class ProveCommandTest {
         """);
     write("Arms.cfg", "INIT Init NEXT Next INVARIANT TypeOK");
     write("models.json",
-        MODELS.replace("[",
-            "[{\"name\": \"First\", \"module\": \"Arms\", \"cfg\": \"Arms.cfg\", \"set\": \"quick\"}, "));
+        MODELS.replace("[{",
+            "[{\"name\": \"First\", \"module\": \"Arms\", \"cfg\": \"Arms.cfg\", \"set\": \"quick\"}, {"));
 
     CommandRun done = prove();
 
@@ -105,6 +107,24 @@ class ProveCommandTest {
     assertThat(done.out()).startsWith("ok   AnyClients: 2 of 3 properties proved for any Clients, where ")
         .contains("\n     left to TLC: FewHolders, because it uses RECURSIVE Size (Lock.tla, line 18)\n")
         .contains("\n     TLC cross-check: no violation in all 5 states and ");
+  }
+
+  @Test
+  void an_unproved_invariant_fails_unless_the_manifest_lists_it() throws IOException {
+    write("models.json", MODELS.replace(LEFT, ""));
+    for (CommandRun done : List.of(prove(), prove("--infer"))) {
+      assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
+      assertThat(done.out()).startsWith("FAIL AnyClients: ").contains("no violation in all 5 states",
+          "Rewrite FewHolders (Lock.tla, line 18), or add it to \"left\" in models.json");
+    }
+  }
+
+  @Test
+  void an_unproved_invariant_of_a_single_module_has_to_move_to_another_configuration() {
+    CommandRun done = CommandRun.of("prove", "--spec", temp.resolve("Lock.tla").toString(), "--out",
+        temp.resolve("out").toString());
+    assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(done.out()).contains("FAIL Lock: FewHolders is not proved", "move it from " + temp.resolve("Lock.cfg"));
   }
 
   @Test
@@ -205,18 +225,15 @@ class ProveCommandTest {
     write("Lock.tla", counted.replace("/\\ holders = {}\n", "/\\ latest = None\n"));
     write("Lock.cfg", CONFIG.replace("OneHolder ", ""));
     String counterexample = "FewHolders may not hold (Lock.tla, line 18)";
-    CommandRun advised = prove();
-    assertThat(advised.exit()).as(advised.out()).isEqualTo(Rollcall.VERIFIED);
-    assertThat(advised.out()).contains("left to TLC: FewHolders, because it counts", counterexample, "--infer");
+    write("models.json", MODELS.replace(LEFT, ""));
+    CommandRun failed = prove();
+    assertThat(failed.exit()).as(failed.out()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(failed.out()).startsWith("FAIL AnyClients: ")
+        .contains(counterexample, "--infer", "FAIL AnyClients: FewHolders is not proved, because it counts");
     assertThat(prove("--infer").out()).startsWith("ok   AnyClients: the proof holds with 1 lemma")
         .contains("3 of 3 properties proved");
 
-    write("models.json", MODELS.replace("}]", ", \"left\": []}]"));
-    CommandRun failed = prove();
-    assertThat(failed.exit()).isEqualTo(Rollcall.VIOLATION);
-    assertThat(failed.out()).contains(counterexample, "FAIL AnyClients: FewHolders is not proved");
-
-    write("models.json", MODELS.replace("}]", ", \"left\": [\"FewHolders\"]}]"));
+    write("models.json", MODELS);
     CommandRun listed = prove();
     assertThat(listed.exit()).isEqualTo(Rollcall.VERIFIED);
     assertThat(listed.out()).doesNotContain(counterexample, "--infer");

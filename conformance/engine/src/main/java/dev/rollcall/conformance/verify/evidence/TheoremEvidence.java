@@ -61,15 +61,10 @@ public final class TheoremEvidence {
     }
   }
 
-  /**
-   * Returns the properties that must hold for the entry to pass. A proof whose entry has no "left" field guarantees
-   * none, because it may leave any property to TLC.
-   */
+  /** Returns the properties that must hold for the entry to pass. */
   private static List<String> required(Configured entry, String config) {
     return ConfigFile.of(config).properties().stream()
-        .filter(
-            name -> !(entry instanceof Manifest.Proof proof) || (proof.left() != null && !proof.left().contains(name)))
-        .toList();
+        .filter(name -> !(entry instanceof Manifest.Proof proof && proof.left().contains(name))).toList();
   }
 
   /**

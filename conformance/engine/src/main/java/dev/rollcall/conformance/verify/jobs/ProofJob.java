@@ -11,6 +11,8 @@ import dev.rollcall.conformance.prove.Prover;
 import dev.rollcall.conformance.prove.Prover.UnprovableException;
 import dev.rollcall.conformance.prove.Z3Library;
 import dev.rollcall.conformance.prove.report.GapReport;
+import dev.rollcall.conformance.prove.report.LeftProperties;
+import dev.rollcall.conformance.prove.report.LeftProperties.Mismatch;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -63,8 +65,9 @@ public final class ProofJob {
         progress.onPhase("step " + done + " of " + all);
       });
       progress.onPhase("cross-checking with TLC");
-      Proof checked = CrossCheck.of(proof, run, policy.effort());
-      return finding(entry, checked, messages.all());
+      LeftProperties left = LeftProperties.inManifest(entry, run);
+      Proof checked = CrossCheck.of(proof, run, left.unlisted(proof).isEmpty() ? policy.effort() : withFullBound());
+      return finding(entry, checked, left.mismatches(checked), messages.all());
     } catch (UnprovableException e) {
       return unproved(entry, "", List.of(entry.name() + " cannot be proved: " + e.getMessage()));
     } catch (SpecErrorException e) {
@@ -72,6 +75,11 @@ public final class ProofJob {
     } catch (LinkageError e) {
       return unproved(entry, Z3Library.explain(e), List.of());
     }
+  }
+
+  /** An unlisted property can pass only in a complete cross-check, and that must not depend on the model set. */
+  private CrossCheck.Effort withFullBound() {
+    return new CrossCheck.Effort(CrossCheck.BOUND, policy.effort().samples(), policy.effort().varied());
   }
 
   /** Checks that the proofs fail on spec mutants, which shows that they depend on the mutated guards. */
@@ -100,7 +108,8 @@ public final class ProofJob {
         Kind.UNPROVED.of(entry.name(), problems));
   }
 
-  private JobFindings.Proof finding(Manifest.Proof entry, Proof proof, List<TlcMessage> messages) throws IOException {
+  private JobFindings.Proof finding(Manifest.Proof entry, Proof proof, List<Mismatch> mismatches,
+      List<TlcMessage> messages) throws IOException {
     List<Problem> problems = new ArrayList<>();
     String command = tool + " prove " + entry.name();
     CrossCheck check = proof.crossCheck();
@@ -109,9 +118,7 @@ public final class ProofJob {
             SpecJobs.refuted(entry, check.outcome(), problem + "\nto see it again: " + command, files)));
     String advice = "\nto see it again: " + command
         + (Inference.mayHelp(proof) ? "\nto search for the missing invariants: " + command + " --infer" : "");
-    // By default, an unproved property may fall back to model checking without failing the proof. The manifest can
-    // restrict this fallback to a list of properties.
-    List<Gap> gaps = entry.left() == null ? proof.gaps() : GapReport.shown(entry, proof);
+    List<Gap> gaps = GapReport.shown(entry, proof);
     for (Gap gap : gaps) {
       GapReport.write(entry, gap, files.counterexamplesDir(), command);
       String file = gap.counterexample().isEmpty() ? ""
@@ -123,7 +130,7 @@ public final class ProofJob {
               Tlc.read(entry.runIn(files.specDir())))) + (file.isEmpty() ? "" : "\ncounterexample: " + file) + advice)
               .withTrace(file));
     }
-    for (GapReport.Mismatch mismatch : GapReport.unlisted(entry, proof)) {
+    for (Mismatch mismatch : mismatches) {
       Kind kind = mismatch.suggestsWaiver() ? Kind.UNPROVABLE : Kind.UNPROVED;
       problems.add(kind.of(entry.name(), mismatch.text()));
     }
@@ -135,7 +142,8 @@ public final class ProofJob {
     Verdict.CrossCheckRow checked = new Verdict.CrossCheckRow(
         (isTimedOut ? CrossCheck.Result.TIMED_OUT : check.result()).name().toLowerCase(Locale.ROOT), check.states(),
         check.transitions(), check.summary(), check.details());
-    return new JobFindings.Proof(new Verdict.ProofRow(entry.name(), proof.holds(), properties, proof.obligations(),
+    boolean passed = proof.holds() && mismatches.isEmpty();
+    return new JobFindings.Proof(new Verdict.ProofRow(entry.name(), passed, properties, proof.obligations(),
         proof.seconds() + check.seconds(), checked, proof.hypotheses()), "", messages,
         problems.stream().distinct().toList());
   }
