@@ -69,6 +69,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    workspace.refuseTraces();
     Manifest manifest = workspace.manifest();
     if (list.isWanted()) {
       return ListOption.print(manifest);

@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "recover",
@@ -105,6 +107,9 @@ public final class RecoverCommand extends MeasuringCommand {
       int histories, long seed, long leaseMillis, long failureTimeoutMillis, long above, long unsafe,
       List<RecoveryRow> rows, List<Failure> failures) {}
 
+  @Spec
+  private CommandSpec command;
+
   @Override
   public Integer call() throws IOException {
     RecoveryOptions options = options();
@@ -129,12 +134,23 @@ public final class RecoverCommand extends MeasuringCommand {
       case OFF -> List.of(false);
       case BOTH -> List.of(true, false);
     };
+    // Consecutive histories go through the sizes first, then the probes, and then the votes.
+    requireHistories("--nodes", sizes.size());
+    requireHistories("--probes", sizes.size() * (probing.size() - 1) + 1);
+    requireHistories("--votes", sizes.size() * probing.size() * (votes.size() - 1) + 1);
     RecoveryOptions options = new RecoveryOptions(
         times.lease, times.failureTimeout(), sizes, probing, votes, histories, random.seed);
     return BadInputException.parsed(reason -> reason + "; see --lease, --failure-timeout and --votes", () -> {
       votes.forEach(options::config);
       return options;
     });
+  }
+
+  private void requireHistories(String option, int needed) {
+    if (histories < needed && Options.given(command, option)) {
+      throw new BadInputException("--histories " + histories + " does not reach every value of " + option
+          + "; give at least " + needed + ", or fewer values");
+    }
   }
 
   private List<RecoveryRow.Result> measure(RecoveryOptions options) {

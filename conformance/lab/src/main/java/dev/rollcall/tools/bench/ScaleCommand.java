@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "scale",
@@ -75,9 +77,13 @@ public final class ScaleCommand extends MeasuringCommand {
       int minutes, long seed, int processors, List<Scale.Result> clusters, Map<String, Double> ratios, double limit,
       List<IdleMembers.Result> idle, IdleObservers.Result observers) {}
 
+  @Spec
+  private CommandSpec command;
+
   @Override
   public Integer call() throws IOException {
     if (elections != null) {
+      Options.refuse(command, "with --elections", "--members", "--idle-seconds");
       return countElections();
     }
     if (members.stream().distinct().filter(n -> n >= Scale.MIN_COMPARED_SIZE).count() < 2) {

@@ -86,6 +86,9 @@ public final class DemoCommand implements Callable<Integer> {
     if (list.isWanted()) {
       return ListOption.print(MemberActions.guards());
     }
+    if (fast) {
+      Options.refuse(command, "with --fast", "--speed");
+    }
     MemberActions actions = MemberActions.of(guard);
     String without = guard.without;
     boolean live = Rollcall.environment(command).operator().isInteractive();

@@ -3,13 +3,16 @@ package dev.rollcall.tools.interleave;
 import static dev.rollcall.conformance.report.TextLayout.count;
 
 import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "interleave",
@@ -57,10 +60,14 @@ public final class InterleaveCommand implements Callable<Integer> {
   @Option(names = "--replay", paramLabel = "CHOICES", description = "Show only the run with these choices.")
   private String replay;
 
+  @Spec
+  private CommandSpec command;
+
   @Override
   public Integer call() {
     Interleavings interleavings = new Interleavings(MemberFactory.STANDARD);
     if (replay != null) {
+      Options.refuse(command, "with --replay", "--calls", "--deviations", "--stalls", "--seeds");
       Interleavings.Replay run =
           interleavings.replay(BadInputException.parsed("--replay", () -> Choices.parse(replay)));
       print(run);

@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +47,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -179,7 +177,11 @@ public final class SimulateCommand implements Callable<Integer> {
     if (save != null && seed == null) {
       throw new BadInputException("--save writes the schedule of one seed: give --seed, too");
     }
+    if (minutes == null) {
+      Options.refuse(command, "without --minutes", "--uniform");
+    }
     if (file != null) {
+      Options.refuse(command, "with --schedule", "--faults", "--nodes", "--lasts");
       Schedule schedule = latency.apply(ScheduleFile.read(file.toString(), TextFile.read(file)));
       schedule.beyondAssumptions().forEach(beyond -> System.out.println(
           "This schedule breaks an assumption of the protocol, so a violation need not be a bug: "
@@ -232,11 +234,7 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   private int scenarios(MemberActions actions) {
-    Optional<String> unused = command.commandLine().getParseResult().matchedOptions().stream()
-        .map(OptionSpec::longestName).filter(option -> !SCENARIO_OPTIONS.contains(option)).findFirst();
-    if (unused.isPresent()) {
-      throw new BadInputException(unused.get() + " does not apply to --scenario; remove it");
-    }
+    Options.refuseOthers(command, "with --scenario", SCENARIO_OPTIONS);
     List<GuaranteeScenario> selected = GuaranteeScenario.named(scenario);
     if (selected.isEmpty()) {
       throw new BadInputException("--scenario: " + scenario + " is neither a scenario nor a property that has scenarios"

@@ -7,6 +7,7 @@ import dev.rollcall.doctor.Removal;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Store;
 import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Rollcall;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "doctor",
@@ -71,8 +74,14 @@ final class DoctorCommand implements Callable<Integer> {
   @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
+  @Spec
+  private CommandSpec command;
+
   @Override
   public Integer call() {
+    if (!remove) {
+      Options.refuse(command, "without --remove", "--yes");
+    }
     if (json && remove && !yes) {
       throw new BadInputException("--json cannot ask for confirmation, so --remove requires --yes");
     }

@@ -7,12 +7,15 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "journal",
@@ -42,8 +45,14 @@ final class JournalCommand implements Callable<Integer> {
       description = "Print the current state of the store as one line, which 'validate' can use as its initial state.")
   private boolean snapshot;
 
+  @Spec
+  private CommandSpec command;
+
   @Override
   public Integer call() {
+    if (snapshot) {
+      Options.refuse(command, "with --snapshot", "--after", "--limit");
+    }
     Versionstamp start = after();
     return cluster.withStore("; to continue from the last line, pass its versionstamp to --after", store -> {
       try {

@@ -119,6 +119,9 @@ final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (!watch) {
+      Options.refuse(command, "without --watch", "--interval");
+    }
     return cluster.withStore("", this::show);
   }
 

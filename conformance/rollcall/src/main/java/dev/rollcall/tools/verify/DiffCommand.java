@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             + "not compared. The earlier version uses its own configuration and --library if it has them, and "
             + "otherwise the current ones."},
     footer = {
-        "", "Exit codes: 0 the behaviour is the same; 1 it differs, a changed action is never taken, or FILE.tla "
+        "", "Exit codes: 0 the behaviour is the same; 1 it differs, a changed action is never taken, or a model "
             + "cannot be compared; 2 bad usage or input.",
         "", "Examples:",
         "  scripts/rollcall diff HEAD",
@@ -60,12 +60,14 @@ final class DiffCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    workspace.refuseTraces();
     Optional<TlcRun> model = own.model(workspace.spec(), !names.isEmpty(), "MODEL");
     SpecDiff diff = model.isPresent() ? compare(model.get()) : compare(workspace.manifest());
     System.out.print(diff.text());
     workspace.write("diff.json", diff);
     System.out.println("Report: " + page(diff));
-    boolean isConclusive = model.isEmpty() || diff.models().stream().allMatch(SpecDiff.ModelChange::compared);
+    boolean isConclusive = diff.models().stream().filter(each -> names.isEmpty() || names.contains(each.name()))
+        .allMatch(SpecDiff.ModelChange::compared);
     return Rollcall.exitCode(isConclusive && !diff.changesBehaviour() && diff.neverFire().isEmpty());
   }
 

@@ -1,19 +1,24 @@
 package dev.rollcall.tools.verify;
 
 import dev.rollcall.conformance.Proofs.MissingProverException;
+import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.mutate.ProofMutants;
 import dev.rollcall.conformance.mutate.SpecMutants;
 import dev.rollcall.conformance.mutate.StoredCounterexamples;
 import dev.rollcall.conformance.replay.ReplaySuite;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.verify.CodeMutants;
 import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.workspace.ListOption;
 import dev.rollcall.tools.workspace.Workspace;
@@ -26,11 +31,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "mutants",
@@ -80,10 +88,17 @@ final class MutantsCommand implements Callable<Integer> {
   @Mixin
   private Workspace workspace;
 
+  @Spec
+  private CommandSpec command;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (pins && (proves || target == MutationTarget.PRODUCTION)) {
-      throw new BadInputException("--pin stores what TLC finds in the spec; leave out --prove and --in production");
+    if (pins) {
+      Options.refuse(command, "with --pin", "--prove");
+    }
+    if ((pins || proves) && target != MutationTarget.SPEC) {
+      Options.refuse(command, "with " + (pins ? "--pin" : "--prove") + ", which mutates only the specification",
+          "--in");
     }
     Manifest manifest = workspace.manifest();
     List<String> all = Stream.concat(manifest.mutants().stream().map(Manifest.Mutant::name),
@@ -97,15 +112,17 @@ final class MutantsCommand implements Callable<Integer> {
     List<String> production = target == MutationTarget.SPEC || proves || pins ? List.of()
         : systems.byName().keySet().stream().filter(system -> !withWanted(systems.of(system)).mutants().isEmpty()
             && (!names.isEmpty() || manifest.systems().contains(system))).toList();
-    if (pins && spec.isEmpty() && all.stream().anyMatch(this::isWanted)) {
-      throw new BadInputException("only mutants of the spec have a counterexample to store; leave out --pin");
-    } else if (spec.isEmpty() && production.isEmpty() && names.isEmpty()) {
+    if (spec.isEmpty() && production.isEmpty() && names.isEmpty()) {
       throw new BadInputException(workspace.specDir().resolve(Manifest.FILE) + " lists no mutants");
-    } else if (spec.isEmpty() && production.isEmpty()) {
-      throw ListOption.unknown("mutant", String.join(" ", names), all, "mutants");
+    }
+    requireEachNameSelects(Stream.concat(spec.stream().map(Manifest.Mutant::name), production.stream()
+        .flatMap(system -> systems.of(system).mutants().stream()).map(Implementation.Mutant::name)).toList(), all);
+    if (production.isEmpty()) {
+      Options.refuse(command, "without a mutant of the implementation", "--replay", "--traces");
     }
     Path workDir = workspace.files().workDir().resolve("mutants");
     if (proves) {
+      manifest.proofs().forEach(this::requireValid);
       return Rollcall.exitCode(prove(spec, new ProofMutants(workspace.specDir(), manifest.proofs(), workDir)));
     }
     boolean killed = spec(manifest, spec, new SpecMutants(workspace.specDir(), workDir));
@@ -119,6 +136,28 @@ final class MutantsCommand implements Callable<Integer> {
     return Rollcall.exitCode(killed);
   }
 
+  private void requireEachNameSelects(List<String> selected, List<String> all) {
+    Optional<String> unused = nameWithoutMatch(selected);
+    if (unused.isEmpty()) {
+      return;
+    }
+    String name = unused.get();
+    if (all.stream().noneMatch(mutant -> matches(name, mutant))) {
+      throw ListOption.unknown("mutant", name, all, "mutants");
+    }
+    throw new BadInputException(name + " names no mutant of the "
+        + (target == MutationTarget.PRODUCTION ? "implementation" : "specification") + "; leave out "
+        + (pins ? "--pin" : proves ? "--prove" : "--in") + " or that name");
+  }
+
+  private void requireValid(Manifest.Proof proof) {
+    try {
+      Tlc.read(proof.runIn(workspace.specDir()));
+    } catch (SpecErrorException e) {
+      throw new BadSpecException(proof.name() + ": " + ModelCheck.describe(e.error()));
+    }
+  }
+
   private boolean spec(Manifest manifest, List<Manifest.Mutant> mutants, SpecMutants runner) throws IOException {
     Optional<StoredCounterexamples> stored =
         pins ? Optional.of(StoredCounterexamples.read(workspace.specDir())) : Optional.empty();
@@ -126,6 +165,9 @@ final class MutantsCommand implements Callable<Integer> {
     for (Manifest.Mutant mutant : mutants) {
       SpecMutants.Result verdict = stored.flatMap(routes -> routes.of(mutant.name()))
           .flatMap(steps -> runner.follow(mutant, steps)).orElseGet(() -> runner.run(mutant));
+      if (verdict.unmutated().orElse(verdict.result().outcome()) instanceof Outcome.SpecError error) {
+        throw new BadSpecException(mutant.name() + ": " + ModelCheck.describe(error));
+      }
       System.out.printf("%s spec: %s %s%n     %s%n", verdict.killed() ? "ok  " : "FAIL", mutant.name(),
           verdict.finding(), verdict.what());
       if (verdict.killed() && verdict.result().outcome() instanceof Outcome.Violated violated) {
@@ -148,6 +190,9 @@ final class MutantsCommand implements Callable<Integer> {
     }
     results.forEach(result -> System.out.printf("%s proof: %s %s%n", result.passed() ? "ok  " : "FAIL",
         result.mutant().name(), result.finding()));
+    nameWithoutMatch(results.stream().map(result -> result.mutant().name()).toList()).ifPresent(name -> {
+      throw new BadInputException("no proof of " + Manifest.FILE + " covers " + name + "; leave out that name");
+    });
     if (results.isEmpty()) {
       throw new BadInputException("no proof of " + Manifest.FILE + " covers these mutants");
     }
@@ -189,7 +234,14 @@ final class MutantsCommand implements Callable<Integer> {
   }
 
   private boolean isWanted(String mutant) {
-    return names.isEmpty() || names.stream().anyMatch(name -> mutant.matches(
-        Stream.of(name.split("\\*", -1)).map(Pattern::quote).reduce((a, b) -> a + ".*" + b).orElseThrow()));
+    return names.isEmpty() || names.stream().anyMatch(name -> matches(name, mutant));
+  }
+
+  private Optional<String> nameWithoutMatch(List<String> mutants) {
+    return names.stream().filter(name -> mutants.stream().noneMatch(mutant -> matches(name, mutant))).findFirst();
+  }
+
+  private static boolean matches(String name, String mutant) {
+    return mutant.matches(Stream.of(name.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
   }
 }

@@ -180,6 +180,7 @@ final class VerifyCommand implements Callable<Integer> {
       return ScopeOptions.printList(workspace.manifest());
     }
     refuseConflictingOptions(subject);
+    refuseIgnoredOptions(subject);
     if (accept) { // The verification would resolve them too, but the manifest is needed before it starts.
       workspace.conflicts().resolveGenerated().forEach(file -> System.out.println("Resolved the conflicts in " + file));
     }
@@ -244,6 +245,22 @@ final class VerifyCommand implements Callable<Integer> {
     } else if (set.deep && accept) {
       throw new BadInputException("--deep and --accept cannot be combined, because --deep does not check the "
           + "specification");
+    }
+  }
+
+  private void refuseIgnoredOptions(Subject subject) {
+    if (!module.exec.isGiven()) {
+      Options.refuse(command, "without --exec", "--exec-timeout");
+    }
+    if (set.deep) {
+      Options.refuse(command, "with --deep", "--store", "--every-transition", "--seed", "--traces");
+    } else {
+      Options.refuse(command, "without --deep", "--minutes");
+    }
+    if (subject.model.isPresent()) {
+      Options.refuse(command, "with --spec FILE.tla", "--store", "--every-transition", "--seed", "--traces");
+    } else {
+      Options.refuse(command, "without --spec FILE.tla", "--max-states");
     }
   }
 

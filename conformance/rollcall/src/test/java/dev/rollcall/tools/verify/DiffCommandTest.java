@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.TestProcesses;
 import dev.rollcall.conformance.model.DoorSpec;
 import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Rollcall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,14 @@ class DiffCommandTest {
     CommandRun run = diff("HEAD");
     assertThat(run.out()).as(run.err()).startsWith("No behaviour differs in 1 model.");
     assertThat(run.exit()).isZero();
+  }
+
+  @Test
+  void a_model_that_cannot_be_compared_does_not_pass() {
+    door.replacing("Door.tla", "[][Next]_vars", "[][Next]_vars /\\ SF_vars(Next)");
+    CommandRun run = diff("HEAD");
+    assertThat(run.out()).as(run.err()).contains("1 could not be compared");
+    assertThat(run.exit()).isEqualTo(Rollcall.VIOLATION);
   }
 
   private void writeCounter(String project, String library, int limit) throws IOException {

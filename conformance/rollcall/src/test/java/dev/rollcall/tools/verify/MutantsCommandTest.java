@@ -58,4 +58,26 @@ class MutantsCommandTest {
         .contains("leave out --pin");
     assertThat(CommandRun.of("mutants", "--pin", "--prove").exit()).isEqualTo(Rollcall.BAD_INPUT);
   }
+
+  private static CommandRun mutants(DoorSpec door, Path temp, String arguments) {
+    return CommandRun.into(temp.resolve("out"), "mutants --spec " + door.directory() + " " + arguments);
+  }
+
+  @Test
+  void a_named_mutant_that_no_proof_covers_is_refused(@TempDir Path temp) {
+    CommandRun run = mutants(DoorSpec.in(temp), temp, "Acquire.free --prove");
+    assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(run.err()).contains("no proof of models.json covers Acquire.free");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--in spec", "--prove"})
+  void an_invalid_specification_is_bad_input(String option, @TempDir Path temp) {
+    String proofs = "\"proofs\": [{\"name\": \"Any\", \"module\": \"Door\", \"cfg\": \"Small.cfg\"}], ";
+    DoorSpec door = DoorSpec.in(temp).replacing("models.json", "\"mutants\": [", proofs + "\"mutants\": [")
+        .replacing("Door.tla", "UsesAreLimited ==", "Typo == hodler\nUsesAreLimited ==");
+    CommandRun run = mutants(door, temp, "Acquire.free " + option);
+    assertThat(run.exit()).as(run.out()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(run.err()).contains("Door.tla, line ", "hodler");
+  }
 }
