@@ -16,6 +16,7 @@ import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.OutputFiles;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.trace.TraceStream;
@@ -186,8 +187,8 @@ final class TestFailures {
   /** Returns the file for a failure's trace. A hash in its name keeps two failures of one model apart. */
   private static Path fileFor(String name, String failure) {
     String stem = name.replace(ItfWriter.SUFFIX, "").replace(' ', '-');
-    return DIRECTORY.resolve(stem + "-" + Hash.of(failure).substring(0, HASH_DIGITS) + ItfWriter.SUFFIX)
-        .toAbsolutePath();
+    return OutputFiles.forTrace(
+        DIRECTORY.resolve(stem + "-" + Hash.of(failure).substring(0, HASH_DIGITS) + ItfWriter.SUFFIX).toAbsolutePath());
   }
 
   private String save(DivergenceReport found, Path file, String again, Function<DivergenceReport, String> text) {

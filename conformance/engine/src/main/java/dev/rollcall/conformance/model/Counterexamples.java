@@ -8,6 +8,7 @@ import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.OutputFiles;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
@@ -121,7 +122,7 @@ public final class Counterexamples {
 
   /** Returns the output file of {@link #write}. Sanitizes the property's name, which may be a source location. */
   public static Path file(Manifest.Configured model, Outcome.Violated violated, Path directory) {
-    return directory
-        .resolve(model.name() + "." + violated.property().replaceAll("[^A-Za-z0-9_]+", "-") + ItfWriter.SUFFIX);
+    return OutputFiles.forTrace(directory
+        .resolve(model.name() + "." + violated.property().replaceAll("[^A-Za-z0-9_]+", "-") + ItfWriter.SUFFIX));
   }
 }

@@ -155,7 +155,7 @@ public final class CoveringTraces implements TransitionListener {
     return CoveringSuite.of(builder.build(), CoveringSuite.Options.DEFAULT);
   }
 
-  /** Writes a trace file for each given walk, replacing the directory's traces, and returns the files in order. */
+  /** Writes a trace file for each given walk, replacing the earlier export, and returns the files in order. */
   public List<Path> write(CoveringSuite suite, List<Walk> walks, TraceHeader header, Path directory,
       Enabled listsEnabled) throws IOException {
     return TraceFiles.write(directory, traces(suite, walks, header, listsEnabled));

@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.report;
 
+import dev.rollcall.conformance.trace.OutputFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -59,6 +60,7 @@ final class JUnitReport {
   }
 
   static void write(Verdict verdict, Path file) throws IOException {
+    OutputFiles.requireReplaceable(file, "<testsuites name=\"rollcall ");
     try (OutputStream out = Files.newOutputStream(file)) {
       XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(out, "UTF-8");
       new JUnitReport(verdict).write(xml);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.OutputFiles;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
 import java.io.IOException;
@@ -20,6 +21,8 @@ import java.util.function.IntUnaryOperator;
 
 /** A self-contained HTML page that plays traces of any spec and can show a run's verdict. Not thread-safe. */
 public final class ReportPage {
+  /** Text of the template that tells a page from a user's file. */
+  private static final String MARK = "<noscript>This page draws its contents";
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final List<String> SCRIPTS =
       List.of("player.js", "graph.js", "layout.js", "overview.js", "failure.js", "report.js");
@@ -156,7 +159,14 @@ public final class ReportPage {
         .replace("/*script*/", script.toString())
         .replace("/*data*/", json);
     Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+    OutputFiles.requireReplaceable(file, MARK);
     Files.writeString(file, page);
+  }
+
+  /** Deletes the page that an earlier run wrote to this file, if there is one. */
+  public static void delete(Path file) throws IOException {
+    OutputFiles.requireReplaceable(file, MARK);
+    Files.deleteIfExists(file);
   }
 
   private static String resource(String name) throws IOException {

@@ -126,12 +126,11 @@ class CoveringTracesTest {
   }
 
   @Test
-  void writing_traces_replaces_old_traces_and_keeps_other_files() throws IOException {
+  void writing_traces_replaces_the_earlier_export_and_keeps_other_files() throws IOException {
     Path directory = Files.createDirectories(temp.resolve("traces"));
-    Path old = Files.writeString(directory.resolve("99999.itf.json"), "old");
-    Path note = Files.writeString(directory.resolve("README"), "kept");
+    write(directory);
+    Path note = Files.writeString(directory.resolve("99999.itf.json"), "kept");
     List<Path> files = write(directory);
-    assertThat(old).doesNotExist();
     assertThat(note).exists();
     try (var inside = Files.list(directory)) {
       assertThat(inside.filter(f -> !f.equals(note))).containsExactlyInAnyOrderElementsOf(files);
@@ -151,8 +150,8 @@ class CoveringTracesTest {
 
   @Test
   void writing_the_traces_twice_produces_identical_files() throws IOException {
-    List<Path> first = write(temp.resolve("first"));
-    List<Path> second = write(temp.resolve("second"));
+    List<Path> first = write(temp.resolve("first/traces"));
+    List<Path> second = write(temp.resolve("second/traces"));
     assertThat(second).hasSameSizeAs(first);
     for (int i = 0; i < first.size(); i++) {
       assertThat(second.get(i)).hasSameBinaryContentAs(first.get(i));

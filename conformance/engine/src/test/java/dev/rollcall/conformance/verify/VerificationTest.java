@@ -279,7 +279,8 @@ class VerificationTest extends DoorVerification {
     keepOneSpecMutant();
     verify(CORRECT);
     door.replacing("mutants/Acquire.free.mutant", "What:", "What: ");
-    Files.writeString(options("out", 1).walksDir("Wander").resolve("00001.itf.json"), "damaged");
+    Files.delete(options("out", 1).walksDir("Wander").resolve("00001.itf.json"));
+    Files.writeString(options("out", 1).walksDir("Wander").resolve("mine.itf.json"), "not to be replayed");
     assertThat(verify(CORRECT).kept()).containsExactly("EachWasInside", "Small", "Small with faults and mutants",
         "SomeoneComesOut", "witnesses of door", "walks Wander");
     assertThat(verify(CORRECT, options("out", 2)).kept()).hasSize(6).doesNotContain("Wander", "walks Wander");

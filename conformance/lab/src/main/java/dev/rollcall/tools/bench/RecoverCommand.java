@@ -191,10 +191,9 @@ public final class RecoverCommand extends MeasuringCommand {
     List<Failure> failures = new ArrayList<>();
     for (SimulationResult failure : failed) {
       System.out.println("FAIL " + describe(failure.schedule()) + ": " + failure.recovery());
-      failures.add(failure(failure, schedules.save(failure.schedule())));
-      if (failures.size() <= MAX_EXPLAINED_FAILURES) {
-        schedules.explain(failure, smaller -> !evaluate(smaller).isFine());
-      }
+      String command = failures.size() < MAX_EXPLAINED_FAILURES
+          ? schedules.explain(failure, smaller -> !evaluate(smaller).isFine()) : schedules.save(failure.schedule());
+      failures.add(failure(failure, command));
     }
     long above = rows.stream().mapToLong(RecoveryRow::above).sum();
     long unsafe = rows.stream().mapToLong(RecoveryRow::unsafe).sum();

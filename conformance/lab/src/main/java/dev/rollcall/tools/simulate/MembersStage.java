@@ -11,6 +11,7 @@ import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.OutputFiles;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.VerifyOptions;
@@ -389,9 +390,13 @@ public final class MembersStage implements SimulationStage {
   /** Saves a failed run, and describes it with the commands that repeat it. */
   private String report(Run run, String property, String why, VerifyOptions options) throws IOException {
     Schedule schedule = run.schedule();
-    Path file = Files.createDirectories(options.failuresDir()).resolve("members.json");
+    Path file = OutputFiles.save(Files.createDirectories(options.failuresDir()).resolve("members.json"),
+        ScheduleFile.write(schedule));
     Path journal = file.resolveSibling("members.jsonl");
-    Files.writeString(file, ScheduleFile.write(schedule));
+    if (run.journal().isPresent()) {
+      journal = OutputFiles.save(journal,
+          run.journal().get().stream().map(event -> JournalLines.line(event) + "\n").collect(Collectors.joining()));
+    }
     List<String> lines = new ArrayList<>(List.of(property + " is violated by whole members.",
         "The schedule of " + run.origin() + ", minimized; initial members: " + schedule.nodes()));
     lines.addAll(describe(run, property));
@@ -399,7 +404,6 @@ public final class MembersStage implements SimulationStage {
     lines.add("Repeat with: " + options.command() + " simulate --schedule " + file
         + (run.journal().isPresent() ? " --journal " + journal : ""));
     if (property.equals(REJECTED)) {
-      Files.write(journal, run.journal().orElseThrow().stream().map(JournalLines::line).toList());
       lines.add("and then: " + options.command() + " validate " + journal + " --votes " + schedule.votes());
     }
     return String.join("\n", lines);

@@ -258,8 +258,9 @@ class LauncherTest {
   void verify_deletes_the_previous_verdict_even_if_compilation_fails() throws IOException, InterruptedException {
     Path verdict = Files.createDirectories(home.resolve("target/rollcall")).resolve("verdict.json");
     Path elsewhere = Files.createDirectories(temp.resolve("out")).resolve("verdict.json");
-    Files.writeString(verdict, "{}");
-    Files.writeString(elsewhere, "{}");
+    Files.writeString(verdict, "{\"verified\" : true}");
+    Files.copy(verdict, elsewhere);
+    Path usersReport = Files.writeString(elsewhere.resolveSibling("junit.xml"), "<testsuites name=\"pytest\"/>");
     useFakeJdk();
     program("jdk/bin/javac", "[ $1 = -J-fullversion ] && echo 'full version \"17+1\"'");
     run(2, "check");
@@ -267,6 +268,7 @@ class LauncherTest {
     run(2, "verify", "--out", elsewhere.getParent().toString());
     assertThat(verdict).exists();
     assertThat(elsewhere).doesNotExist();
+    assertThat(usersReport).exists();
     run(2, "verify", "--quick");
     assertThat(verdict).doesNotExist();
   }

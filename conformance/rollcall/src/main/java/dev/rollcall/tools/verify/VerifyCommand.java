@@ -6,6 +6,7 @@ import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.MessageRow;
+import dev.rollcall.conformance.report.ReportPage;
 import dev.rollcall.conformance.report.Summary;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.TlcMessages;
@@ -26,7 +27,6 @@ import dev.rollcall.tools.scratch.FdbStores;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -267,7 +267,7 @@ final class VerifyCommand implements Callable<Integer> {
   /** An interrupted run must not leave the previous run's verdict or report behind. */
   private void discardPreviousResult(Subject subject) throws IOException {
     Verdict.unfinished(set.models().toString(), random.seed).withScope(subject.scope).write(verdictFile());
-    Files.deleteIfExists(ReportCommand.page(workspace));
+    ReportPage.delete(ReportCommand.page(workspace));
   }
 
   private Verdict check(Subject subject, Optional<FdbStores> stores) throws IOException, InterruptedException {

@@ -20,6 +20,7 @@ import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcMessages;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.OutputFiles;
 import dev.rollcall.conformance.verify.jobs.Problem.Kind;
 import dev.rollcall.conformance.verify.plan.RunFiles;
 import dev.rollcall.conformance.verify.plan.SetPolicy;
@@ -122,7 +123,7 @@ public final class ProofJob {
     for (Gap gap : gaps) {
       GapReport.write(entry, gap, files.counterexamplesDir(), command);
       String file = gap.counterexample().isEmpty() ? ""
-          : files.counterexamplesDir().resolve(GapReport.fileName(entry, gap)).toString();
+          : OutputFiles.forTrace(files.counterexamplesDir().resolve(GapReport.fileName(entry, gap))).toString();
       // Only the first counterexample to induction is shown in full; later ones usually have the same cause.
       problems.add(check.failed() || !gap.equals(gaps.get(0))
           ? Kind.UNPROVED.of(entry.name(), GapReport.summary(entry, gap))

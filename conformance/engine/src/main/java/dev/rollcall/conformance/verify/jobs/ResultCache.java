@@ -62,9 +62,9 @@ public final class ResultCache {
     }
     Path file = directory.resolve(hash);
     try {
-      List<String> lines = Files.readAllLines(file);
-      if (lines.size() == 2 && lines.get(0).equals(Hash.of(lines.get(1)))) {
-        T result = JSON.readValue(lines.get(1), type);
+      Optional<String> json = read(file);
+      if (json.isPresent()) {
+        T result = JSON.readValue(json.get(), type);
         Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
         return Optional.of(result);
       }
@@ -72,6 +72,17 @@ public final class ResultCache {
       // An unreadable file is a cache miss, so the result is computed again.
     }
     return Optional.empty();
+  }
+
+  /** Returns the JSON of a result; empty if the file is unreadable, corrupt, or not a result at all. */
+  private static Optional<String> read(Path file) {
+    try {
+      List<String> lines = Files.readAllLines(file);
+      return lines.size() == 2 && lines.get(0).equals(Hash.of(lines.get(1))) ? Optional.of(lines.get(1))
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   public void put(String hash, Object result) throws IOException {
@@ -84,7 +95,7 @@ public final class ResultCache {
     Files.move(written, directory.resolve(hash), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Evicts the least recently used results that exceed the capacity. */
+  /** Evicts the least recently used results that exceed the capacity. Other files stay. */
   public void prune() throws IOException {
     record Kept(File file, long lastUsed) {}
     List<Kept> all;
@@ -93,7 +104,9 @@ public final class ResultCache {
           .sorted(Comparator.comparingLong(Kept::lastUsed).reversed()).toList();
     }
     for (Kept old : all.subList(Math.min(capacity, all.size()), all.size())) {
-      Files.deleteIfExists(old.file.toPath());
+      if (read(old.file.toPath()).isPresent()) {
+        Files.deleteIfExists(old.file.toPath());
+      }
     }
   }
 }

@@ -11,6 +11,7 @@ import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.OutputFiles;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.trace.TraceStream;
@@ -95,7 +96,7 @@ public final class SuiteReplayer {
 
   /** Returns the file in which the shortest divergence of a suite is saved. */
   public Path prefix(String suite) {
-    return failuresDir.resolve(suite.replace(' ', '-') + ItfWriter.SUFFIX);
+    return OutputFiles.forTrace(failuresDir.resolve(suite.replace(' ', '-') + ItfWriter.SUFFIX));
   }
 
   /** Replays one suite and describes its divergence, if any. Only the first failing suite gets a full report. */

@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.verify.plan;
 
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.OutputFiles;
 import java.nio.file.Path;
 
 /**
@@ -30,7 +31,7 @@ public record RunFiles(Path specDir, Path tracesDir, Path outDir) {
 
   /** Returns the file for the trace that tests the guard which a spec mutant lacks. */
   public Path guardTrace(String mutant) {
-    return exportDir().resolve("guards").resolve("guard-" + mutant + ItfWriter.SUFFIX);
+    return OutputFiles.forTrace(exportDir().resolve("guards").resolve("guard-" + mutant + ItfWriter.SUFFIX));
   }
 
   public Path workDir() {

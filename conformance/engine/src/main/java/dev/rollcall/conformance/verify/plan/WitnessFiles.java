@@ -10,13 +10,15 @@ import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.trace.TraceFormatException;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,8 +56,15 @@ public final class WitnessFiles {
     }
   }
 
-  /** Writes a witness trace in the format used for checked-in traces, and returns its file. */
+  /**
+   * Writes a witness trace in the format used for checked-in traces, and returns its file.
+   *
+   * @throws IOException if a user's file has its name
+   */
   public Path write(Manifest.Witness witness, Trace trace) throws IOException {
+    if (Files.exists(file(witness)) && !isGenerated(file(witness))) {
+      throw new IOException(describeStray(file(witness)));
+    }
     Files.createDirectories(directory);
     return Files.writeString(file(witness), text(witness, trace));
   }
@@ -84,23 +93,39 @@ public final class WitnessFiles {
     return Stream.of(trace, plain).anyMatch(form -> text(witness, form).lines().toList().equals(lines));
   }
 
-  /** Returns the trace files in the directory that belong to none of the witnesses. */
+  /** Returns the trace files in the directory that were generated for none of the witnesses. */
   public List<Path> strays(Collection<Manifest.Witness> witnesses) throws IOException {
-    List<Path> strays = new ArrayList<>(TraceFiles.in(directory));
-    witnesses.forEach(witness -> strays.remove(file(witness)));
-    return strays;
+    List<Path> listed = witnesses.stream().map(this::file).toList();
+    return TraceFiles.in(directory).stream().filter(file -> !listed.contains(file) || !isGenerated(file)).toList();
   }
 
   /** Returns the strays whose witnesses were accepted, and have since been dropped from the manifest. */
   public List<Path> ofDropped(Manifest manifest, Path specDir) throws IOException {
     List<Path> accepted = EvidenceList.read(manifest, specDir).stream().filter(EvidenceList.Item::isWitness)
         .map(witness -> file(witness.name())).toList();
-    return strays(manifest.witnesses()).stream().filter(accepted::contains).toList();
+    return strays(manifest.witnesses()).stream().filter(file -> accepted.contains(file) && isGenerated(file)).toList();
+  }
+
+  /**
+   * Returns whether a file has the header that {@link #text} gives to the witness of its name. The header is not
+   * parsed, because a generated trace with merge conflicts must be replaced too.
+   */
+  private static boolean isGenerated(Path file) {
+    String witness = String.valueOf(file.getFileName()).replace(ItfWriter.SUFFIX, "");
+    try (BufferedReader text = TextFile.open(file, Long.MAX_VALUE)) {
+      String header = text.lines().takeWhile(line -> !line.contains("\"states\"")).collect(Collectors.joining());
+      return header.contains("\"model\": \"" + witness + '"') && header.contains("\"story\": ");
+    } catch (IOException | UncheckedIOException | TraceFormatException e) {
+      return false;
+    }
   }
 
   public static String describeStray(Path stray) {
-    return stray + " belongs to no witness of the manifest. List it in " + Manifest.FILE
-        + ", from which a merge may have dropped it, or keep the file in another directory";
+    return isGenerated(stray)
+        ? stray + " belongs to no witness of the manifest. List it in " + Manifest.FILE
+            + ", from which a merge may have dropped it, or keep the file in another directory"
+        : stray + " belongs to no witness: it was not generated for one of its name, so it is never replaced. Keep "
+            + "the file in another directory, or delete it";
   }
 
   public static String text(Manifest.Witness witness, Trace trace) {

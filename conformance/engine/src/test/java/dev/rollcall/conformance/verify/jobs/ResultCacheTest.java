@@ -86,4 +86,15 @@ class ResultCacheTest {
     assertThat(results.findOrCompute("a1", String.class, () -> "mixed")).isEqualTo("mixed");
     assertThat(results.find("a1", String.class)).isEmpty();
   }
+
+  @Test
+  void eviction_keeps_a_file_that_is_not_a_result() throws IOException {
+    Path users = Files.writeString(temp.resolve("notes.txt"), "mine");
+    ResultCache results = new ResultCache(temp, false, () -> true, 0);
+    results.put("a1", "old");
+
+    results.prune();
+
+    assertThat(temp.toFile().listFiles()).containsExactly(users.toFile());
+  }
 }

@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.verify.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Witnesses;
@@ -99,5 +100,25 @@ class WitnessFilesTest {
     Path stray = Files.writeString(temp.resolve("traces/Gone.itf.json"), "{}");
     Files.writeString(temp.resolve("traces/README.md"), "");
     assertThat(files().strays(List.of(WITNESS))).containsExactly(stray);
+  }
+
+  @Test
+  void a_users_trace_with_the_name_of_a_witness_is_a_stray_and_is_not_replaced() throws Exception {
+    Path file = files().write(WITNESS, TRACE);
+    String copyOfAnother = Files.readString(file).replace("Happens", "Other");
+    Files.writeString(file, copyOfAnother);
+
+    assertThat(files().strays(List.of(WITNESS))).containsExactly(file);
+    assertThatThrownBy(() -> files().write(WITNESS, TRACE)).hasMessageContaining("never replaced");
+    assertThat(file).hasContent(copyOfAnother);
+  }
+
+  @Test
+  void a_witness_file_with_merge_conflicts_is_replaced() throws Exception {
+    Path file = files().write(WITNESS, TRACE);
+    String text = Files.readString(file);
+    Files.writeString(file, "<<<<<<< ours\n" + text + "=======\n>>>>>>> theirs\n");
+
+    assertThat(files().write(WITNESS, TRACE)).hasContent(text);
   }
 }

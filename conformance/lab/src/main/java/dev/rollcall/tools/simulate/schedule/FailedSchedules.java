@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate.schedule;
 
 import static dev.rollcall.conformance.report.TextLayout.count;
 
+import dev.rollcall.conformance.trace.OutputFiles;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.VirtualTime;
@@ -21,8 +22,12 @@ import java.util.function.Predicate;
  */
 public record FailedSchedules(MemberActions actions, String options, Path directory) {
 
-  /** @param same tests whether a shrunk schedule still fails in the same way */
-  public void explain(SimulationResult failure, Predicate<SimulationResult> same) throws IOException {
+  /**
+   * Saves the minimized schedule, and returns the command that runs it.
+   *
+   * @param same tests whether a shrunk schedule still fails in the same way
+   */
+  public String explain(SimulationResult failure, Predicate<SimulationResult> same) throws IOException {
     Schedule schedule = failure.schedule();
     AtomicInteger tried = new AtomicInteger();
     Schedule smallest = Shrinker.shrink(schedule, smaller -> {
@@ -36,12 +41,13 @@ public record FailedSchedules(MemberActions actions, String options, Path direct
     String saved = save(smallest);
     System.out.println("     repeat with: " + saved);
     System.out.println("     play it with: " + saved.replace("simulate --schedule", "report") + "\n");
+    return saved;
   }
 
   /** Saves the schedule to a file, and returns the command that runs it. */
   public String save(Schedule schedule) throws IOException {
-    Path saved = Files.createDirectories(directory).resolve("schedule-" + schedule.seed() + ".json");
-    Files.writeString(saved, ScheduleFile.write(schedule));
+    Path saved = OutputFiles.save(Files.createDirectories(directory).resolve("schedule-" + schedule.seed() + ".json"),
+        ScheduleFile.write(schedule));
     return Rollcall.COMMAND + " simulate --schedule " + saved + options;
   }
 
