@@ -67,6 +67,10 @@ final class ModelTraces {
     return new Replayer(factory, offered).assumingUnobserved();
   }
 
+  boolean hasConstantsOf(TraceHeader trace) {
+    return ModelSteps.agree(header.constants(), trace.constants());
+  }
+
   CheckResult result() {
     return result;
   }

@@ -2,6 +2,7 @@ package dev.rollcall.conformance;
 
 import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.graph.CoveringSuite;
+import dev.rollcall.conformance.model.OutdatedTraces;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.Replayer;
@@ -71,9 +72,12 @@ sealed interface SharedCheck {
     }
     // A trace file has its own constants, so do not try the model's steps on it: they may not exist there.
     Replayer replayer = new Replayer(conformance.factory()).assumingUnobserved();
+    OutdatedTraces outdated = OutdatedTraces.of(header -> Optional.of(conformance.run())
+        .filter(run -> !run.model().equals(header.model()) || model.hasConstantsOf(header)));
     for (Path file : files) {
       progress.run().progress().onPhase("replaying " + file);
       TraceSource source = TraceSource.file(file);
+      outdated.requireCurrent(source);
       if (replayer.replay(source, coverage) instanceof Diverged diverged) {
         return new Failed(Optional.of(diverged),
             failures.ofSharedReplay(String.valueOf(file.getFileName()), source, replayer, diverged));

@@ -4,9 +4,11 @@ import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.StepResults;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcMessage;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.Nondeterminism;
 import dev.rollcall.conformance.trace.TlcDump;
 import dev.rollcall.conformance.trace.TlcJson;
 import dev.rollcall.conformance.trace.Trace;
@@ -66,7 +68,7 @@ public final class DumpResolver {
     List<StateHandle> initial = spec.initialStates();
     StateHandle state = select(initial, dump.initial()).orElseThrow(
         () -> mismatch(dump.initial(), "it is not an initial state" + difference(initial, dump.initial())));
-    add(TraceState.INIT, Map.of(), state, dump.initial());
+    add(TraceState.INIT, Map.of(), new StepResults(initial).ofInitial(state), state, dump.initial());
     for (TlcDump.Step step : dump.steps()) {
       checkVariables(step.to());
       state = take(step, state);
@@ -94,7 +96,8 @@ public final class DumpResolver {
       List<StateHandle> successors = spec.successors(from, action);
       Optional<StateHandle> found = select(successors, step.to());
       if (found.isPresent()) {
-        add(action.action(), action.params(), found.get(), step.to());
+        Nondeterminism open = new StepResults(successors).ofStep(from, action, found.get());
+        add(action.action(), action.params(), open, found.get(), step.to());
         return found.get();
       }
       others.addAll(successors);
@@ -127,10 +130,11 @@ public final class DumpResolver {
     }).orElse("");
   }
 
-  private void add(String action, Map<String, Value> params, StateHandle state, TlcDump.State written) {
+  private void add(String action, Map<String, Value> params, Nondeterminism open, StateHandle state,
+      TlcDump.State written) {
     Map<String, Value> variables = new LinkedHashMap<>(state.values());
     boolean omitsAny = variables.keySet().removeAll(ignored);
-    TraceState resolved = new TraceState(states.size(), action, params, variables);
+    TraceState resolved = open.recordedIn(new TraceState(states.size(), action, params, variables));
     states.add(omitsAny ? resolved : enabled(state, written).map(resolved::withEnabled).orElse(resolved));
   }
 

@@ -3,7 +3,6 @@ package dev.rollcall.conformance.replay;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
 import dev.rollcall.conformance.trace.Nondeterminism;
-import dev.rollcall.conformance.trace.Remedy;
 import dev.rollcall.conformance.trace.StatePaths;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
@@ -62,13 +61,12 @@ public final class Choices {
   }
 
   /**
-   * Returns the mismatch, with notes on the results that the trace omits and on the choices that were sent.
+   * Returns the mismatch, with a note on the choices that were sent.
    *
    * @param previous empty in the first state
-   * @throws OtherResultException if a choice that the spec leaves to the system explains the mismatch
+   * @throws OtherResultException if a choice that the spec leaves to the system may explain the mismatch
    */
   Mismatch explain(Mismatch mismatch, Optional<TraceState> previous, TraceState step) {
-    Mismatch noted = mismatch;
     if ((mismatch.kind() == Kind.STATE_DIFFERS || mismatch.kind() == Kind.RETURN_DIFFERS)
         && mismatch.details().violations().isEmpty()) {
       Optional<Map<String, Value>> alternative = alternativeTaken(mismatch, step);
@@ -79,12 +77,12 @@ public final class Choices {
             + String.join(", ", new TreeSet<>(system.chosenParameters(step.action())))
             + " itself, and the trace does not tell where other values lead");
       } else if (alternative.isPresent()) {
-        noted = mismatch.withNote("The spec allows too many results here for the trace to list them, so this may be"
-            + " one of them. To decide, use " + Remedy.of("explore or verify", "Conformance.check") + ".");
+        throw OtherResultException.of(step, mismatch,
+            "The spec allows too many results here for the trace to list them, so this one may be right or wrong");
       }
     }
-    return previous.isEmpty() || sent(step).isEmpty() ? noted
-        : noted.withNote("With its choices, the step is " + stepWithChoices(step) + ".");
+    return previous.isEmpty() || sent(step).isEmpty() ? mismatch
+        : mismatch.withNote("With its choices, the step is " + stepWithChoices(step) + ".");
   }
 
   /** Returns the step's alternative that matches the system's variables. An unlisted value matches any value. */

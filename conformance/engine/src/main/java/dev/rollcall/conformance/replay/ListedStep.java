@@ -9,10 +9,14 @@ import java.util.regex.Pattern;
  *
  * @param params each parameter with its value, such as {@code k = 1}
  */
-record ListedStep(String action, List<String> params) {
+public record ListedStep(String action, List<String> params) {
   private static final Pattern BETWEEN_PARAMS = Pattern.compile(", (?=[^ ,]+ = )");
 
-  static ListedStep parse(String text) {
+  public ListedStep {
+    params = List.copyOf(params);
+  }
+
+  public static ListedStep parse(String text) {
     int open = text.indexOf('(');
     return open < 0 || !text.endsWith(")") ? new ListedStep(text, List.of())
         : new ListedStep(text.substring(0, open),
@@ -20,7 +24,7 @@ record ListedStep(String action, List<String> params) {
   }
 
   /** Returns whether the other step has the same action, and at least this step's parameters with the same values. */
-  boolean isPartOf(ListedStep other) {
+  public boolean isPartOf(ListedStep other) {
     return action.equals(other.action) && other.params.containsAll(params);
   }
 }

@@ -80,7 +80,7 @@ public final class ReplaySuite {
    * @throws IOException if a trace cannot be read
    * @throws dev.rollcall.conformance.trace.TraceFormatException if a trace is malformed
    * @throws UnreplayableTraceException if a trace does not fit the adapter
-   * @throws OtherResultException if no trace diverges, but the system's choices keep one from being replayed to its end
+   * @throws OtherResultException if no divergence is found, but the system's choices leave a trace undecided
    * @throws InterruptedException if interrupted while waiting for a trace
    */
   public Summary run(Collection<TraceSource> traces, Progress progress) throws IOException, InterruptedException {
@@ -138,8 +138,9 @@ public final class ReplaySuite {
       }
     }
     if (failures.isEmpty() && !unfinished.isEmpty()) {
-      throw new OtherResultException("no trace diverges, but " + unfinished.size() + " of " + done
-          + " cannot be replayed to the end. The first is\n" + unfinished.get(0).getMessage());
+      throw new OtherResultException("no verdict: " + unfinished.size() + " of " + done
+          + (done == 1 ? " trace" : " traces") + " cannot decide whether the implementation conforms. The first is\n"
+          + unfinished.get(0).getMessage());
     }
     return new Summary(done, steps, Duration.ofNanos(System.nanoTime() - start), coverage, failures);
   }

@@ -133,4 +133,11 @@ class DumpResolverTest {
     assertThat(trace.states()).allMatch(state -> state.enabled().isEmpty());
     assertThat(warnings).singleElement().asString().contains("ignored variable");
   }
+
+  @Test
+  void a_step_lists_its_other_results_so_that_a_program_is_not_blamed_for_taking_one() throws IOException {
+    Trace trace = step("Next", Value.of(1), "Next == x' \\in {1, 2}");
+
+    assertThat(trace.states().get(1).nondeterminism().alternatives()).containsExactly(Map.of("x", Value.of(2)));
+  }
 }

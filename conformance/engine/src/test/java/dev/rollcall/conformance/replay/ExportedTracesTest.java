@@ -172,7 +172,7 @@ class ExportedTracesTest {
 
   private static void assertUnfinished(SystemUnderTest.Factory factory, List<TraceSource> traces, String reason) {
     assertThatThrownBy(() -> replay(factory, traces)).isInstanceOf(OtherResultException.class)
-        .hasMessageContainingAll("no trace diverges", reason);
+        .hasMessageContainingAll("cannot decide", reason).hasMessageNotContaining("diverge");
   }
 
   @ParameterizedTest
@@ -298,28 +298,20 @@ class ExportedTracesTest {
   }
 
   @Test
-  void another_result_diverges_with_a_note_if_the_step_has_too_many_to_list() throws Exception {
+  void a_trace_cannot_decide_on_another_result_if_the_step_has_too_many_to_list() throws Exception {
     TlcRun run = model("x = \"\" /\\ x' \\in {\"a\"} \\cup {ToString(i) : i \\in 1..20}");
     List<TraceSource> traces = covering(run);
 
-    assertDivergesWithNote(picker(wanted -> "a"), traces);
-    assertDivergesWithNote(picker(wanted -> "z"), traces);
+    assertUnfinished(picker(wanted -> "a"), traces, "too many results");
+    assertUnfinished(picker(wanted -> "z"), traces, "may be right or wrong");
     assertThat(replay(picker(wanted -> wanted), traces).failures()).isEmpty();
   }
 
   @Test
-  void a_forbidden_start_diverges_if_there_are_too_many_initial_states_to_list() throws Exception {
+  void a_trace_cannot_decide_on_another_start_if_there_are_too_many_initial_states_to_list() throws Exception {
     TlcRun run = model("x \\in {ToString(i) : i \\in 1..20}", INNER, "", "");
 
-    assertDivergesWithNote(picker(wanted -> wanted), covering(run));
-  }
-
-  private static void assertDivergesWithNote(SystemUnderTest.Factory factory, List<TraceSource> traces)
-      throws IOException, InterruptedException {
-    assertThat(replay(factory, traces).failures()).isNotEmpty().allSatisfy(failure -> {
-      assertThat(failure.diverged().kind()).isEqualTo(Kind.STATE_DIFFERS);
-      assertThat(failure.diverged().details().note()).contains("too many results", "To decide, use ");
-    });
+    assertUnfinished(picker(wanted -> wanted), covering(run), "too many results");
   }
 
   @Test

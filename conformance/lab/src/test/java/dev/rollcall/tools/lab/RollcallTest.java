@@ -351,7 +351,7 @@ class RollcallTest {
   @Test
   void a_directory_without_traces_is_an_input_error() {
     assertThat(run("replay", temp)).isEqualTo(2);
-    assertInputError("there are no traces to replay");
+    assertInputError("there are no traces (*.itf.json) in " + temp);
   }
 
   @Test

@@ -125,11 +125,17 @@ public final class ValidateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     ItfLimits limits = BadInputException.parsed("--limit", () -> ItfLimits.DEFAULT.with(limit));
+    if (cluster == null) {
+      Options.refuse(command, "without --cluster", "--cluster-file", "--directory", "--prefix", "--time");
+    } else {
+      Options.refuse(command, "with --cluster", "--limit");
+    }
     Optional<TlcRun> model = own.model(specDir);
     if (model.isPresent()) {
       if (files.isEmpty() || cluster != null) {
         throw new BadInputException("with --spec FILE.tla, give a log FILE and no --cluster");
       }
+      Options.refuse(command, "with --spec FILE.tla", "--votes");
       return OwnLogs.validate(model.get(), Set.copyOf(unlogged), files, limits);
     } else if (!unlogged.isEmpty()) {
       throw new BadInputException("--unlogged is for your own specification: add --spec FILE.tla");

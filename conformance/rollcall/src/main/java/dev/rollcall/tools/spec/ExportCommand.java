@@ -23,14 +23,17 @@ import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.verify.plan.WitnessFiles;
 import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.workspace.OwnSpec;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -55,7 +58,10 @@ import picocli.CommandLine.Spec;
         "Exports traces as ITF JSON or as diagrams.",
         "",
         "With --spec FILE.tla alone, it writes traces that together cover every transition of your own "
-            + "specification. Otherwise give one of --witnesses, --covering and --format."},
+            + "specification. Otherwise give one of --witnesses, --covering and --format.",
+        "",
+        "An export replaces the traces of the earlier one, and keeps any that you added, edited or copied. A diagram "
+            + "replaces the file of its name."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",
@@ -120,6 +126,9 @@ public final class ExportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (kind == null || !kind.witnesses) {
+      Options.refuse(command, "without --witnesses", "--traces");
+    }
     Optional<TlcRun> model = own.model(workspace.spec());
     if (kind == null) {
       return covering(workspace, model.orElseThrow(() -> new ParameterException(command.commandLine(),
@@ -219,11 +228,21 @@ public final class ExportCommand implements Callable<Integer> {
   }
 
   private int diagrams(Diagrams wanted) throws IOException {
+    Options.refuse(command, "with --format", "--spec");
     Path directory = Files.createDirectories(workspace.files().exportDir().resolve("diagrams"));
+    Map<Path, Path> traceByDiagram = new LinkedHashMap<>();
     for (Path file : Workspace.traces(wanted.paths)) {
-      String name = String.valueOf(file.getFileName()).replace(ItfWriter.SUFFIX, wanted.format.suffix);
-      String text = wanted.format.text.apply(ItfReader.readAll(file));
-      System.out.println(Files.writeString(directory.resolve(name), text));
+      Path diagram = directory
+          .resolve(String.valueOf(file.getFileName()).replace(ItfWriter.SUFFIX, "") + wanted.format.suffix);
+      Path other = traceByDiagram.putIfAbsent(diagram, file);
+      if (other != null && !Files.isSameFile(other, file)) {
+        throw new BadInputException(other + " and " + file + " would both be written to " + diagram
+            + "; export them in separate runs, each with its own --out");
+      }
+    }
+    for (Map.Entry<Path, Path> each : traceByDiagram.entrySet()) {
+      String text = wanted.format.text.apply(ItfReader.readAll(each.getValue()));
+      System.out.println(Files.writeString(each.getKey(), text));
     }
     return Rollcall.VERIFIED;
   }

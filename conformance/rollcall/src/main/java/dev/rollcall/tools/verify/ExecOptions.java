@@ -2,6 +2,7 @@ package dev.rollcall.tools.verify;
 
 import dev.rollcall.conformance.exec.ChildProcess;
 import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Shell;
 import java.time.Duration;
@@ -50,6 +51,12 @@ final class ExecOptions {
     if (isGiven() == withExec && has(option)) {
       throw new BadInputException(option + (withExec ? " cannot be combined with --exec" : " needs --exec COMMAND"));
     }
+  }
+
+  /** Rejects the options that a replay of traces would ignore. */
+  void refuseUnusedInReplay() {
+    refuse(TIMEOUT, false);
+    Options.refuse(mixee, "in a replay, which always requests the trace's choices", "--strict-choices");
   }
 
   /** Returns a factory that runs the {@code --exec} program. Closing the factory terminates its child processes. */

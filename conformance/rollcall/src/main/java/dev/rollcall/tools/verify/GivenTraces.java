@@ -2,9 +2,9 @@ package dev.rollcall.tools.verify;
 
 import static dev.rollcall.conformance.report.TextLayout.count;
 
-import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.DumpResolver;
-import dev.rollcall.conformance.model.SpecHash;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.OutdatedTraces;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfLimits;
 import dev.rollcall.conformance.trace.ItfOptions;
@@ -23,13 +23,10 @@ import dev.rollcall.tools.cli.Shell;
 import dev.rollcall.tools.workspace.OwnSpec;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -115,34 +112,21 @@ final class GivenTraces {
             ". Give a variable, or a path as a divergence prints it, such as accounts[alice].log")));
   }
 
-  /** Describes the traces that were exported from another version of their model. */
-  Optional<String> stale(List<TraceSource> traces) throws IOException {
-    Map<List<String>, Optional<String>> hashes = new HashMap<>();
-    List<String> stale = new ArrayList<>();
+  /** Refuses outdated traces. Names the first trace whose model the given specification does not have. */
+  void requireCurrent(List<TraceSource> traces) throws IOException {
+    Optional<TlcRun> model = own.model(workspace.spec());
+    boolean hasManifest = Files.exists(workspace.spec().resolve(Manifest.FILE));
+    OutdatedTraces outdated =
+        hasManifest ? OutdatedTraces.ofManifest(workspace.spec()) : OutdatedTraces.of(header -> model);
+    List<String> ofOtherModels = new ArrayList<>();
     for (TraceSource trace : traces) {
-      try (TraceStream stream = trace.open()) {
-        TraceHeader header = stream.header();
-        String recorded = header.notes().get(SpecHash.NOTE);
-        if (recorded != null && hashes.computeIfAbsent(List.of(header.module(), header.model()), any -> hashNow(header))
-            .filter(now -> !now.equals(recorded)).isPresent()) {
-          stale.add(trace.name());
-        }
+      if (!outdated.requireCurrent(trace)) {
+        ofOtherModels.add(trace.name());
       }
     }
-    return stale.stream().findFirst().map(first -> "another version of the specification in " + workspace.spec()
-        + ", or another configuration, produced " + stale.size() + " of " + count(traces.size(), "trace") + ", such as "
-        + first + ". This replay does not show that the implementation follows the current one. Export them again, or "
-        + "pass the --cfg with which they were exported");
-  }
-
-  /** Returns the current hash of a trace's model. Empty if that is unknown or unreadable, which a replay may ignore. */
-  private Optional<String> hashNow(TraceHeader header) {
-    try {
-      Optional<TlcRun> model = own.model(workspace.spec()).or(() -> DivergenceCause
-          .listedModel(workspace.spec(), header.model()).filter(listed -> listed.rootModule().equals(header.module())));
-      return model.isEmpty() ? Optional.empty() : Optional.of(SpecHash.of(model.get()));
-    } catch (IOException | UncheckedIOException e) {
-      return Optional.empty();
+    if (!ofOtherModels.isEmpty() && workspace.isSpecGiven()) {
+      System.out.println("--   not checked for being outdated: " + count(ofOtherModels.size(), "trace") + " of a model "
+          + "that " + workspace.spec() + " does not have, such as " + ofOtherModels.get(0));
     }
   }
 

@@ -25,6 +25,7 @@ import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,9 @@ import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "report",
@@ -99,9 +102,14 @@ final class ReportCommand implements Callable<Integer> {
   @Mixin
   private ExecOptions exec;
 
+  @Spec
+  private CommandSpec command;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     exec.refuse("--without", true);
+    exec.refuseUnusedInReplay();
+    refuseUnusedOptions();
     boolean isOwn = own.model(workspace.spec()).isPresent();
     if (isOwn || exec.isGiven()) {
       return showTraces();
@@ -117,8 +125,34 @@ final class ReportCommand implements Callable<Integer> {
     return Rollcall.VERIFIED;
   }
 
+  private void refuseUnusedOptions() throws IOException {
+    List<Path> others = new ArrayList<>();
+    for (Path file : files) {
+      if (!Files.isDirectory(file) && !GivenTraces.isTrace(file)) {
+        others.add(file);
+      }
+    }
+    if (others.stream().noneMatch(ReportCommand::isSchedule)) {
+      Options.refuse(command, "without a schedule", "--without");
+    }
+    if (others.stream().allMatch(ReportCommand::isSchedule)) {
+      Options.refuse(command, "without a journal", "--votes");
+    }
+    if (!files.isEmpty()) {
+      Options.refuse(command, "with FILE", "--traces");
+    }
+  }
+
+  /** Tells a schedule from a journal, for a file that is not a trace. */
+  private static boolean isSchedule(Path file) {
+    return file.toString().endsWith(".json");
+  }
+
   private int showTraces() throws IOException, InterruptedException {
     List<TraceSource> traces = given().sources(traceFiles());
+    if (exec.isGiven()) {
+      given().requireCurrent(traces);
+    }
     RunPage page = newPage(workspace, own);
     Optional<Path> divergence =
         exec.isGiven() ? new ProgramCheck(exec, workspace, own).replay(traces, "", () -> {}) : Optional.empty();
@@ -193,7 +227,7 @@ final class ReportCommand implements Callable<Integer> {
     RunPage page = newPage(workspace);
     for (Path file : files) {
       Trace trace = GivenTraces.isTrace(file) ? GivenTraces.read(given().source(file))
-          : file.toString().endsWith(".json") ? simulated(file) : journal(file);
+          : isSchedule(file) ? simulated(file) : journal(file);
       page.add(title(file), trace, "Traces");
     }
     return page.write(workspace.outDir().resolve("traces.html"));

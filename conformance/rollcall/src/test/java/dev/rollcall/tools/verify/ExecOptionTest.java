@@ -160,11 +160,12 @@ class ExecOptionTest {
   }
 
   @Test
-  void replay_reports_that_it_cannot_check_disabled_steps_without_a_specification() {
+  void replay_detects_a_missing_guard_without_a_specification() {
     CommandRun run = CommandRun.of("replay", "--out", out.toString(), "--exec", program("unguarded"), "--exec-timeout",
         "2m", coveringTraces());
 
-    assertThat(run.out()).as(run.err()).contains("not checked: refusals", "--spec FILE.tla");
+    assertThat(run.out()).as(run.err()).contains("DIVERGED");
+    assertThat(run.exit()).isEqualTo(1);
   }
 
   @Test

@@ -92,15 +92,17 @@ class GivenTracesTest {
 
   @Test
   @Tag("slow")
-  void a_dump_in_a_directory_is_named_as_skipped_unless_it_is_also_given() throws IOException {
+  void a_dump_in_a_directory_is_refused_unless_it_is_also_given() throws IOException {
     Path dump = membershipDump();
     Files.copy(Path.of("../traces/SecondNodeJoins.itf.json"), folder.resolve("old.itf.json"));
     Files.writeString(folder.resolve("other.json"), "{}");
     String command = "replay --spec " + SPEC + " " + folder;
 
-    assertThat(CommandRun.into(folder, command).err()).contains("warning: skipped " + dump).doesNotContain("other");
-    CommandRun both = CommandRun.into(folder, command + " " + dump);
-    assertThat(both.out() + both.err()).contains("ok   2 traces").doesNotContain("skipped");
+    CommandRun skipped = CommandRun.into(folder, command);
+    assertThat(skipped.exit()).isEqualTo(2);
+    assertThat(skipped.err()).contains(dump + ": this counterexample").doesNotContain("other.json");
+    CommandRun both = CommandRun.into(folder, command + " " + folder.resolve("./dump.json"));
+    assertThat(both.out()).as(both.err()).contains("ok   2 traces");
   }
 
   @ParameterizedTest

@@ -280,7 +280,7 @@ class SingleModuleTest {
     expect(run("replay", "--exec", child + " 2", traces), 0, "ok   2 traces");
     expect(CommandRun.of("replay", "--exec", child + " 2", "--out", temp.resolve("out").toString(), traces.toString()),
         0, "ok   2 traces");
-    expect(run("replay", "--exec", child + " 1", traces), 2, "no trace diverges, but 1 of 2", "x is 1 instead of 2");
+    expect(run("replay", "--exec", child + " 1", traces), 2, "1 of 2 traces cannot decide", "x is 1 instead of 2");
     expect(run("replay", "--exec", child + " 3", traces), 1, "DIVERGED", "the step is Pick(k = 2)");
   }
 

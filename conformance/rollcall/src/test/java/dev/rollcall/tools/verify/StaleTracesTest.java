@@ -17,17 +17,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code replay} with traces that were exported before the specification changed. */
 @Tag("slow")
 class StaleTracesTest {
-  private static final String ADVICE = "Export them again";
+  private static final String ADVICE = "Export the traces again";
 
   @TempDir
   Path temp;
 
-  /** Runs a command that must pass, and returns its warnings. */
-  private String run(Path spec, Object... arguments) {
+  /** Runs a command that must end with this exit code, and returns its output. */
+  private String run(int exit, Path spec, Object... arguments) {
     CommandRun run = CommandRun.of(Stream.concat(Stream.of(arguments), Stream.of("--spec", spec, "--out", temp))
         .map(Object::toString).toArray(String[]::new));
-    assertThat(run.exit()).as(run.out() + run.err()).isZero();
-    return run.err();
+    assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(exit);
+    return run.out() + run.err();
   }
 
   private static void edit(Path file, String text, String replacement) throws IOException {
@@ -36,7 +36,7 @@ class StaleTracesTest {
   }
 
   @Test
-  void replay_warns_after_an_edit_of_the_module_but_not_of_a_comment() throws IOException {
+  void replay_refuses_after_an_edit_of_the_module_but_not_of_a_comment() throws IOException {
     Path spec = Files.writeString(temp.resolve("Once.tla"), """
         ---- MODULE Once ----
         VARIABLE x
@@ -52,31 +52,38 @@ class StaleTracesTest {
         esac; echo "{$a\\"state\\":{\\"x\\":$x}}"; done
         """);
     Object[] replay = {"replay", "--exec", child, temp.resolve("traces")};
-    run(spec, "export");
+    Path other = Files.writeString(temp.resolve("Other.cfg"), "NEXT Next INIT Init");
+    run(0, spec, "export");
+    run(0, spec, "export", "--cfg", other);
 
     edit(spec, "Next ==", "\\* The only step.\nNext ==");
-    assertThat(run(spec, replay)).doesNotContain(ADVICE);
+    assertThat(run(0, spec, replay)).doesNotContain("outdated");
+    Files.delete(other);
+    assertThat(run(0, spec, replay)).contains("not checked for being outdated: 1 trace", "covering-Other");
     edit(spec, "x' = 1", "x' = 2");
-    assertThat(run(spec, replay)).contains("warning: another version of the specification in " + spec, "1 of 1 trace",
-        ADVICE);
-    Files.delete(TraceFiles.in(temp.resolve("traces/covering-Once")).get(0));
+    Path exported = TraceFiles.in(temp.resolve("traces/covering-Once")).get(0);
+    assertThat(run(2, spec, replay)).contains(exported + " is outdated: " + spec, "Moving a formula", ADVICE);
+    assertThat(run(2, spec, "report", "--exec", child, exported)).contains(exported + " is outdated");
+    Files.delete(exported);
     Files.writeString(temp.resolve("traces/earlier-release.itf.json"), """
         {"vars": ["x"], "states": [{"x": 0}, {"#meta": {"action": "Go", "params": {}}, "x": 1}]}""");
-    assertThat(run(spec, replay)).doesNotContain(ADVICE);
+    assertThat(run(0, spec, replay)).doesNotContain(ADVICE);
   }
 
   @Test
-  void a_listed_model_exports_the_hash_of_its_pin_and_replay_warns_after_an_edit_of_its_configuration()
+  void a_listed_model_exports_the_hash_of_its_pin_and_replay_refuses_after_an_edit_of_its_configuration()
       throws IOException {
     Path spec = TinyModel.write(temp.resolve("spec"));
     edit(spec.resolve("Tiny.cfg"), "SYMMETRY Symmetry", "");
-    run(spec, "export", "--covering", "Tiny");
+    run(0, spec, "export", "--covering", "Tiny");
     Path trace = TraceFiles.in(temp.resolve("traces/covering-Tiny")).get(0);
 
     assertThat(ItfReader.readAll(trace).header().notes())
         .containsEntry("specHash", Manifest.readIgnoringUnlisted(spec).models().get(0).specHash(spec));
-    assertThat(run(spec, "replay", trace)).doesNotContain(ADVICE);
+    assertThat(run(0, spec, "replay", trace)).doesNotContain(ADVICE);
     edit(spec.resolve("Tiny.cfg"), "MaxTerm = 1", "MaxTerm = 2");
-    assertThat(run(spec, "replay", trace)).contains(ADVICE);
+    assertThat(run(2, spec, "replay", trace)).contains(ADVICE);
+    run(0, spec, "export", "--covering", "Tiny");
+    run(0, spec, "replay", trace);
   }
 }

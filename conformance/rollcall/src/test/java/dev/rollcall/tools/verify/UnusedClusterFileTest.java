@@ -10,8 +10,8 @@ class UnusedClusterFileTest {
   @ParameterizedTest
   @CsvSource({"--cluster-file missing, true", "--cluster-file missing --store memory, true",
       "--cluster-file missing --store fdb, false", "--store memory, false"})
-  void a_cluster_file_for_another_store_gets_a_warning(String options, boolean warns) {
+  void a_cluster_file_for_another_store_is_refused(String options, boolean isRefused) {
     String err = CommandRun.of(("replay missing.itf.json " + options).split(" ")).err();
-    assertThat(err.startsWith("warning: --cluster-file is ignored")).as(err).isEqualTo(warns);
+    assertThat(err).startsWith(isRefused ? "error: --cluster-file has no effect" : "error: no such file");
   }
 }
