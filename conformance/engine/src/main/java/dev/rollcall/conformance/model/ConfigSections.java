@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -39,6 +40,12 @@ final class ConfigSections {
     ConfigSections parsed = new ConfigSections();
     parsed.apply(text);
     return parsed.sections;
+  }
+
+  /** Returns the name under which the entries after a word are kept, or empty if the word begins no section. */
+  static Optional<String> sectionOf(String word) {
+    return Optional.of(SYNONYMS.getOrDefault(word, word))
+        .filter(any -> word.equals(WITHOUT) || ConfigFile.isKeyword(word));
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.rollcall.conformance.explore.graph.TransitionGraph;
 import dev.rollcall.conformance.explore.graph.TransitionGraph.TransitionGraphBuilder;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.StateHandle;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -78,9 +80,9 @@ public final class CoveringTraces implements TransitionListener {
     CheckResult result = Tlc.check(
         run.withTransitions(this).withCancellation(() -> lacksStates || run.cancelled().getAsBoolean()));
     if (lacksStates) {
-      throw new IllegalArgumentException(
-          run.configFile() + " uses SYMMETRY or a VIEW: the graph would lack states and transitions. Use a"
-              + " configuration without it.");
+      throw new IllegalArgumentException(ModelCheck.describe(run.atOrigin(new Outcome.SpecError(
+          "it uses SYMMETRY or a VIEW: the graph would lack states and transitions. Use a configuration without it.",
+          Optional.of(run.configFile().toFile().getName()), 0, 0, List.of()))));
     }
     return result;
   }

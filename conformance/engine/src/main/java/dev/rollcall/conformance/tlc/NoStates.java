@@ -26,7 +26,8 @@ public final class NoStates {
             + (spec.constraints().isEmpty() ? "" : ", or the CONSTRAINT " + String.join(", ", spec.constraints()));
     // The configuration of a run with an overlay is generated, so its name would mean nothing to the user.
     Optional<String> file = Optional.of(run.configFile().toFile().getName()).filter(any -> run.overlayDir().isEmpty());
-    return new Outcome.SpecError(MESSAGE + (translation.isEmpty() ? remedy : translation), file, 0, 0, List.of());
+    return run.atOrigin(
+        new Outcome.SpecError(MESSAGE + (translation.isEmpty() ? remedy : translation), file, 0, 0, List.of()));
   }
 
   public static boolean isCauseOf(Outcome outcome) {

@@ -459,7 +459,7 @@ class RollcallTest {
         .replacing("Door.tla", "Naturals, FiniteSets", "Naturals, FiniteSets, TLC")
         .replacing("Door.tla", "Next ==", "Sym == Permutations(Clients)\nNext ==");
     assertThat(run("export", "--covering", "Small", "--spec", spec.directory())).isEqualTo(2);
-    assertInputError("Small.cfg uses SYMMETRY", "Use a configuration without it");
+    assertInputError("Small.cfg: it uses SYMMETRY", "Use a configuration without it");
   }
 
   @ParameterizedTest

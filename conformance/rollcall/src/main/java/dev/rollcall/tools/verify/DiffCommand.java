@@ -2,12 +2,15 @@ package dev.rollcall.tools.verify;
 
 import dev.rollcall.conformance.diff.SpecComparison;
 import dev.rollcall.conformance.diff.SpecDiff;
+import dev.rollcall.conformance.model.BadManifestException;
+import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.verify.RunPage;
+import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.workspace.OwnSpec;
 import dev.rollcall.tools.workspace.Workspace;
@@ -75,9 +78,13 @@ final class DiffCommand implements Callable<Integer> {
     List<Manifest.Model> models = Workspace.models(manifest, names, ModelSet.QUICK);
     try (SpecVersion earlier = SpecVersion.of(base, workspace.specDir(), Manifest.FILE);
         Progress progress = Workspace.progress("diff", models.size())) {
-      return new SpecComparison(earlier.directory(), workspace.specDir(), Production.systems(),
-          workspace.outDir().resolve("diff"), Rollcall.COMMAND + " explore" + workspace.specOption(),
-          progress).reporting(Workspace.messagePrinter()).compare(models);
+      try {
+        return new SpecComparison(earlier.directory(), workspace.specDir(), Production.systems(),
+            workspace.outDir().resolve("diff"), Rollcall.COMMAND + " explore" + workspace.specOption(),
+            progress).reporting(Workspace.messagePrinter()).compare(models);
+      } catch (BadManifestException e) {
+        throw new BadInputException(earlier.withRevision(base, String.valueOf(e.getMessage())));
+      }
     }
   }
 
@@ -117,9 +124,17 @@ final class DiffCommand implements Callable<Integer> {
         }
         libraries.add(counterpart.orElse(library));
       }
-      return new SpecComparison(before.directory(), after.directory(), Production.systems(),
-          workspace.outDir().resolve("diff"), "", progress).reporting(model.messages())
-          .compareWithoutManifest(model, libraries);
+      try {
+        return new SpecComparison(before.directory(), after.directory(), Production.systems(),
+            workspace.outDir().resolve("diff"), "", progress).reporting(model.messages())
+            .compareWithoutManifest(model, libraries);
+      } catch (BadManifestException | BadSpecException e) {
+        String message = String.valueOf(e.getMessage());
+        boolean isEarlier =
+            message.contains(SpecComparison.IN_EARLIER_VERSION) || message.contains(before.directory().toString());
+        throw new BadInputException(isEarlier ? earlier.withRevision(base, before.withOriginal(cfg, model, message))
+            : after.withOriginal(model.configFile(), model, message));
+      }
     }
   }
 

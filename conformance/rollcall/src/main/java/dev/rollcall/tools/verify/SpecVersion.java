@@ -5,6 +5,7 @@ import dev.rollcall.conformance.report.Git;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.tools.cli.BadInputException;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -53,6 +56,18 @@ record SpecVersion(Path directory, boolean isTemporary) implements AutoCloseable
       }
     }
     Files.write(directory.resolve(model.model() + ".cfg"), Files.readAllBytes(cfg));
+  }
+
+  /** Makes a message name the configuration that was given to {@link #add}, instead of its copy. */
+  String withOriginal(Path cfg, TlcRun model, String message) {
+    String copy = "(?:^|(?<=: ))(?:" + Pattern.quote(directory + File.separator) + ")?"
+        + Pattern.quote(model.model() + ".cfg");
+    return message.replaceFirst(copy, Matcher.quoteReplacement(cfg.toString()));
+  }
+
+  /** Makes a message name a file that was extracted from Git as {@code REVISION:FILE}. */
+  String withRevision(String revision, String message) {
+    return isTemporary ? message.replace(directory + File.separator, revision + ":") : message;
   }
 
   private void read(String name, Path now, String wanted) throws IOException, InterruptedException {

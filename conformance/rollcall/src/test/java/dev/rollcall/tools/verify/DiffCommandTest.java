@@ -134,4 +134,21 @@ class DiffCommandTest {
         .startsWith("error: '" + base + "' is not a directory with a models.json, nor a revision that has ")
         .contains("not a valid object name");
   }
+
+  @Test
+  void an_error_in_a_configuration_names_its_file_and_revision_and_no_temporary_copy() throws Exception {
+    String sound = Files.readString(door.file("Small.cfg"));
+    door.with("Small.cfg", "SPECIFICATION Spec", "(* never closed");
+    assertThat(diffOfModule().err()).startsWith("error: " + door.file("Small.cfg") + ": line 2");
+
+    git("-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "--quiet", "--all", "--message", "Two");
+    door.with("Small.cfg", sound);
+    assertThat(List.of(diff("HEAD"), diffOfModule()))
+        .allSatisfy(run -> assertThat(run.err()).startsWith("error: HEAD:Small.cfg: line 2"));
+  }
+
+  private CommandRun diffOfModule() {
+    return CommandRun.of("diff", "HEAD", "--spec", door.file("Door.tla").toString(), "--cfg",
+        door.file("Small.cfg").toString(), "--out", temp.resolve("out").toString());
+  }
 }

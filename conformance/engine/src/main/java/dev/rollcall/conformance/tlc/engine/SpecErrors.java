@@ -31,6 +31,10 @@ public final class SpecErrors {
       Pattern.compile("configuration file at line (\\d+)", Pattern.CASE_INSENSITIVE);
   private static final Pattern UNDEFINED_IN_CONFIG =
       Pattern.compile("(\\S+) specified in the configuration file\\s+is not defined");
+  /** The errors that name a word of the configuration, but not its line. */
+  private static final List<Pattern> NAMED_IN_CONFIG = List.of(UNDEFINED_IN_CONFIG,
+      Pattern.compile("configuration file substitutes for \\S+ with the undefined identifier (\\w+)"),
+      Pattern.compile("In the configuration file, the identifier (\\w+) does not appear"));
   /** TLC reads an expression in a configuration as a series of names, and so reports it in one of these ways. */
   private static final Pattern EXPRESSION_IN_CONFIG = Pattern.compile("It was expecting|" + UNDEFINED_IN_CONFIG
       + "|substitutes for \\S+ with the undefined identifier|not to take any argument");
@@ -54,7 +58,7 @@ public final class SpecErrors {
 
   /** Describes an error that occurred before any state was computed. */
   public static SpecError whileLoading(TlcRun run, Throwable error, String output) {
-    SpecError found = located(run, error, output);
+    SpecError found = run.atOrigin(located(run, error, output));
     String translation = UNDEFINED.matcher(found.message()).find() ? translationAdvice(output) : "";
     if (!translation.isEmpty()) {
       return withRemedy(RunSets.explain(found, run), translation);
@@ -104,8 +108,8 @@ public final class SpecErrors {
       String config = run.configFile().getFileName().toString();
       return new SpecError(message, Optional.of(config), Integer.parseInt(inConfig.group(1)), 0, List.of());
     }
-    Optional<LoadedSpec.Keyword> undefined =
-        last(UNDEFINED_IN_CONFIG, message).flatMap(name -> LoadedSpec.word(run, name::equals));
+    Optional<LoadedSpec.Keyword> undefined = NAMED_IN_CONFIG.stream().flatMap(named -> last(named, message).stream())
+        .findFirst().flatMap(name -> LoadedSpec.word(run, name::equals));
     if (undefined.isPresent()) {
       String config = run.configFile().getFileName().toString();
       int line = undefined.get().line();
