@@ -6,6 +6,7 @@ import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.MemberStatus;
 import dev.rollcall.runtime.ownership.OwnershipAction;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,6 +61,13 @@ record MachineState(MemberStatus status, Entry entry) {
 
   static MachineState after(Machine.Step step) {
     return new MachineState(step.status(), step.entry());
+  }
+
+  /** Returns the values of the variables by their TLA+ names. */
+  Map<String, Value> variables() {
+    Map<String, Value> values = new LinkedHashMap<>();
+    Variable.ALL.forEach(variable -> values.put(variable.inSpec(), variable.valueIn(this)));
+    return values;
   }
 
   /** Applies the transition, or returns empty if one of its guards does not hold. */

@@ -16,6 +16,7 @@ import static dev.rollcall.runtime.ownership.OwnershipAction.SCHEDULE;
 import static dev.rollcall.runtime.ownership.OwnershipAction.STOP;
 import static dev.rollcall.runtime.ownership.OwnershipAction.UNKNOWN;
 
+import dev.rollcall.conformance.replay.Difference;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Machine.Effect;
@@ -63,9 +64,16 @@ final class StepContract {
     Optional<Machine.Step> found = step.on(state, event, epoch);
     boolean holds = found.isPresent() ? leadsTo(found.get(), state, event, epoch, List.of(), MAX_AUTOMATIC)
         : state.take(event, epoch).isEmpty();
-    return holds ? Optional.empty() : Optional.of("the step of " + event + " "
-        + found.map(result -> "returns " + result + ", which no sequence of automatic actions produces")
-            .orElse("is refused although its action is enabled"));
+    return holds ? Optional.empty() : Optional.of(Machine.class.getName() + ".step "
+        + found.map(result -> "handles the event " + OwnershipAdapter.action(event) + " with " + describe(state, result)
+            + ". That action, followed by automatic ones, cannot produce this result")
+            .orElse("refuses the event " + OwnershipAdapter.action(event) + ", although its action is enabled"));
+  }
+
+  private static String describe(MachineState before, Machine.Step result) {
+    List<String> changes = Difference.changes(before.variables(), MachineState.after(result).variables());
+    return (changes.isEmpty() ? "no change" : "the changes " + String.join(", ", changes)) + " and "
+        + (result.effects().isEmpty() ? "no side effect" : "the side effects " + result.effects());
   }
 
   /** Returns whether the transition, followed by some sequence of automatic actions, produces the result. */
@@ -106,7 +114,9 @@ final class StepContract {
     if (before.mayWork() && state.take(DRAIN_TIMEOUT, 0).isPresent()) {
       effects.add(Effect.DRAIN);
     }
-    boolean stopsWithLease = state.status().kind() != MemberStatus.Kind.ELECTION && !state.status().lease()
+    // If the transition itself fails to stop the work, the comparison with the specification reports that, at its step.
+    boolean stopsWithLease = after.work() == Entry.Work.STOPPING
+        && state.status().kind() != MemberStatus.Kind.ELECTION && !state.status().lease()
         && ((transition == OwnershipAction.LAPSE && before.work() == Entry.Work.RUNNING)
             || (transition == OwnershipAction.RETURN && before.work() == Entry.Work.STARTING));
     if (transition == SCHEDULE || transition == STOP || stopsWithLease) {

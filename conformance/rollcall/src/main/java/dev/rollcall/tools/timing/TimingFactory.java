@@ -7,6 +7,7 @@ import dev.rollcall.conformance.trace.TraceState;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Starts one simulated cluster per HeartbeatLease trace. Thread-safe. */
 public final class TimingFactory implements ExplorableSystem.Factory {
@@ -32,7 +33,8 @@ public final class TimingFactory implements ExplorableSystem.Factory {
 
   @Override
   public Optional<String> javaClassOf(String action) {
-    return Optional.of("one of those that the header of HeartbeatLease.tla lists");
+    return Stream.of(TimedAction.values()).filter(each -> each.name().equals(action)).findFirst()
+        .map(TimedAction::javaClass);
   }
 
   @Override
@@ -42,6 +44,6 @@ public final class TimingFactory implements ExplorableSystem.Factory {
 
   @Override
   public Map<String, Set<String>> refusalReasons() {
-    return Map.of("CheckLease", Set.of(Refusal.NO_LIVE_LEASE.name()));
+    return Map.of(TimedAction.CheckLease.name(), Set.of(Refusal.NO_LIVE_LEASE.name()));
   }
 }

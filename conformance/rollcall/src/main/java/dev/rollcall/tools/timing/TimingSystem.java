@@ -27,29 +27,32 @@ final class TimingSystem extends SpecAdapter {
     Parameter<Integer> watcher = Parameter.of("d", "watchers", constants.watchers(), constants.processes()::get);
     Parameter<Integer> target = process.as("t");
 
-    environment("BeginHeartbeat", process, p -> cluster.isDoing(p, StepKind.NOTHING), cluster::beginHeartbeat);
-    environment("CommitHeartbeat", process,
+    environment(TimedAction.BeginHeartbeat.name(), process,
+        p -> cluster.isDoing(p, StepKind.NOTHING), cluster::beginHeartbeat);
+    environment(TimedAction.CommitHeartbeat.name(), process,
         p -> isAt(p, StepKind.HEARTBEAT, false) && !cluster.history().isDown(), cluster::commitHeartbeat);
-    environment("ReceiveReply", process, p -> isAt(p, StepKind.HEARTBEAT, true), cluster::receiveReply);
-    environment("LoseReply", process, p -> cluster.isDoing(p, StepKind.HEARTBEAT), cluster::loseReply);
-    environment("Tick", process, this::mayPass, p -> cluster.tick(p, false));
-    environment("Suspend", process, p -> isFault("suspend") && mayPass(p), p -> cluster.tick(p, true));
-    environment("FailPoll", watcher, d -> cluster.isDoing(d, StepKind.POLL), cluster::failPoll);
+    environment(TimedAction.ReceiveReply.name(), process,
+        p -> isAt(p, StepKind.HEARTBEAT, true), cluster::receiveReply);
+    environment(TimedAction.LoseReply.name(), process, p -> cluster.isDoing(p, StepKind.HEARTBEAT), cluster::loseReply);
+    environment(TimedAction.Tick.name(), process, this::mayPass, p -> cluster.tick(p, false));
+    environment(TimedAction.Suspend.name(), process,
+        p -> isFault("suspend") && mayPass(p), p -> cluster.tick(p, true));
+    environment(TimedAction.FailPoll.name(), watcher, d -> cluster.isDoing(d, StepKind.POLL), cluster::failPoll);
     BiPredicate<Integer, Integer> isOther = (d, t) -> !d.equals(t);
-    environment("BeginPoll", watcher, target,
+    environment(TimedAction.BeginPoll.name(), watcher, target,
         isOther.and((d, t) -> cluster.isDoing(d, StepKind.NOTHING)), cluster::beginPoll);
-    environment("ReadHeartbeat", watcher, target,
+    environment(TimedAction.ReadHeartbeat.name(), watcher, target,
         (d, t) -> isAt(d, StepKind.POLL, false) && isAbout(d, t) && !cluster.history().isDown(),
         (d, t) -> cluster.readHeartbeat(d));
-    environment("EndPoll", watcher, target,
+    environment(TimedAction.EndPoll.name(), watcher, target,
         (d, t) -> isAt(d, StepKind.POLL, true) && isAbout(d, t), (d, t) -> cluster.endPoll(d));
     // Only a failure vote can be refused by a guard. Heartbeats and polls always start; only their results vary.
-    action("CheckLease", watcher, target, isOther, cluster::checkLease);
-    environment("Vote", watcher, target,
+    action(TimedAction.CheckLease.name(), watcher, target, isOther, cluster::checkLease);
+    environment(TimedAction.Vote.name(), watcher, target,
         (d, t) -> cluster.isDoing(d, StepKind.VOTE) && isAbout(d, t), (d, t) -> cluster.vote(d));
-    environment("StoreDown",
+    environment(TimedAction.StoreDown.name(),
         () -> isFault("outage") && cluster.history().store().equals("up"), () -> cluster.setStore("down"));
-    environment("StoreBack", () -> cluster.history().isDown()
+    environment(TimedAction.StoreBack.name(), () -> cluster.history().isDown()
         && IntStream.range(0, constants.processes().size()).noneMatch(cluster::isLive), () -> cluster.setStore("back"));
   }
 

@@ -52,7 +52,7 @@ class StepContractTest {
   void refusing_an_enabled_event_violates_the_event_handling_contract() {
     assertThat(
         StepContract.violation((state, event, epoch) -> Optional.empty(), acquiring, OwnershipAction.ACQUIRED, 1))
-        .hasValueSatisfying(violation -> assertThat(violation).contains("ACQUIRED", "refused"));
+        .hasValueSatisfying(violation -> assertThat(violation).contains("refuses the event Acquired"));
   }
 
   @Test
@@ -67,5 +67,12 @@ class StepContractTest {
         StepContract.violation((state, event, epoch) -> STEP.on(state, event, 1), acquiring, OwnershipAction.ACQUIRED,
             2))
         .isPresent();
+  }
+
+  @Test
+  void a_violation_names_the_class_and_the_changes_in_the_terms_of_the_specification() {
+    assertThat(violationWith(Effect.GRANT).orElseThrow())
+        .startsWith(Machine.class.getName() + ".step handles the event Acquired with the changes ")
+        .contains("claim: acquiring -> held", "the side effects [GRANT]").doesNotContain("Entry[");
   }
 }

@@ -179,4 +179,12 @@ class TimingSystemTest {
     assertThat(mutants).filteredOn(name -> !name.equals(TimingMutants.HARMLESS))
         .containsExactlyInAnyOrderElementsOf(ofTiming);
   }
+
+  @Test
+  void every_action_has_a_java_class() {
+    TimingFactory factory = new TimingFactory();
+    assertThat(spec.actions()).isNotEmpty().allSatisfy(action -> assertThat(factory.javaClassOf(action.name()))
+        .hasValueSatisfying(name -> assertThat(name).startsWith("dev.rollcall.")));
+    assertThat(factory.javaClassOf("Vote")).contains("dev.rollcall.protocol.DetectFailure");
+  }
 }
