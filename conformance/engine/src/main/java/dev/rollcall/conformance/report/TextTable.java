@@ -72,8 +72,8 @@ public final class TextTable {
         .toList();
   }
 
-  private static String escapedMarkdown(String cell) {
-    return escapedHtml(cell.strip()).replaceAll("[\\\\|*_`\\[\\]~]", "\\\\$0").replaceAll("\\s+", " ");
+  static String escapedMarkdown(String cell) {
+    return escapedHtml(cell.strip()).replaceAll("[\\\\|*_`\\[\\]~$]", "\\\\$0").replaceAll("\\s+", " ");
   }
 
   static String escapedHtml(String text) {
