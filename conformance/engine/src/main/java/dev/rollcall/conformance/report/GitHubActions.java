@@ -35,7 +35,9 @@ public final class GitHubActions {
       SourceLines sources = new SourceLines(specDir, modules);
       for (String problem : verdict.problems()) {
         Optional<SourceLines.Place> place = hasNoSource(problem, verdict) ? Optional.empty() : sources.of(problem);
-        out.println("::error" + place.map(GitHubActions::properties).orElse("") + "::" + escaped(problem));
+        // GitHub also shows an annotation in the log.
+        out.println("::error" + place.map(GitHubActions::properties).orElse("") + "::"
+            + escaped(Timelines.omittedFrom(problem, verdict)));
       }
       annotateMessages(verdict, sources, out);
     }
@@ -50,8 +52,7 @@ public final class GitHubActions {
 
   /** A simulation that fails without violating a property names no definition, although its words may match one. */
   private static boolean hasNoSource(String problem, Verdict verdict) {
-    return verdict.simulations().stream().anyMatch(row -> !row.passed() && problem.startsWith(row.name() + ": "))
-        && ViolatedProperty.in(List.of(problem)).isEmpty();
+    return verdict.isOfSimulation(problem) && ViolatedProperty.in(List.of(problem)).isEmpty();
   }
 
   /** Joins all output into one notice, because GitHub shows only the first annotations of a step. */

@@ -99,9 +99,9 @@ public final class Summary {
 
   /** Prints Markdown: the conclusion and all problems, then the tables in a collapsed section. */
   public void printMarkdown() {
-    line("### " + conclusion());
+    line("### " + TextTable.escapedMarkdown(conclusion()));
     line("");
-    leftOut().ifPresent(text -> out.println(text + "\n"));
+    leftOut().ifPresent(text -> out.println(TextTable.escapedMarkdown(text) + "\n"));
     Stream.concat(Stream.of(verdict.answer().text()).filter(text -> !text.isEmpty()), verdict.problems().stream())
         .forEach(problem -> line("<pre>" + TextTable.escapedHtml(problem.strip()) + "</pre>\n"));
     if (!verdict.messages().isEmpty()) {
@@ -213,11 +213,13 @@ public final class Summary {
       Set<String> killers = new TreeSet<>();
       verdict.specMutants().stream().filter(m -> m.killed() && m.by().equals(name))
           .forEach(m -> killers.add(m.name().substring(0, m.name().indexOf('.'))));
-      table.row(refuted || holds ? marked(!refuted, name) : "  ?    " + name, rows.size(),
+      table.row(refuted || holds ? marked(!refuted, name) : "  --   " + name, rows.size(),
           TextLayout.sum(rows, Verdict.ModelRow::distinct), TextLayout.sum(rows, Verdict.ModelRow::transitions),
           TextLayout.joinFirst(List.copyOf(killers), 3));
       if (violated.contains(new ViolatedProperty(name, true))) {
         table.row(NOTE + "violated by the implementation");
+      } else if (!refuted && !holds) {
+        table.row(NOTE + "not established, because TLC did not finish");
       }
     }
     return table;

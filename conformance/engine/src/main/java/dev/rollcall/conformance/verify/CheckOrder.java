@@ -1,7 +1,10 @@
 package dev.rollcall.conformance.verify;
 
+import dev.rollcall.conformance.report.Verdict.Stage;
 import dev.rollcall.conformance.verify.jobs.Problems.Activity;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The order of the checks of a {@link Verification}, in each of three cases. Every order has the same checks, and puts
@@ -198,6 +201,19 @@ enum CheckOrder {
       return CODE_EDITED;
     }
     return plan.hasCurrentPins() ? NOTHING_EDITED : SPEC_EDITED;
+  }
+
+  /** Returns the stages that have a job without a result, or a step that was skipped. */
+  static List<Stage> unfinished(Set<Step> skipped, JobScheduler jobs) {
+    return Stream.of(Stage.values()).filter(stage -> switch (stage) {
+      case PROOFS -> jobs.hasPending(JobStage.PROVE);
+      case MODELS -> jobs.hasPending(JobStage.MODEL_CHECK);
+      case EXPLORATIONS -> jobs.hasPending(JobStage.EXPLORE);
+      case MUTANTS -> jobs.hasPending(JobStage.EXPORT_AND_MUTATE) || skipped.contains(Step.COVERAGE);
+      case REPLAYS -> Stream.of(Step.WITNESSES, Step.GUARD_TRACES, Step.WALKS, Step.OTHER_STORES)
+          .anyMatch(skipped::contains);
+      case SIMULATIONS -> skipped.contains(Step.SIMULATIONS);
+    }).toList();
   }
 
   List<Step> steps() {

@@ -121,6 +121,8 @@ public final class RunPage {
       addFailures(files.failuresDir(), begun);
       addFailures(files.counterexamplesDir(), begun);
       addViolated(verdict, selected);
+      page.put("selectedProperties",
+          selected.models().stream().flatMap(model -> model.config(specDir).properties().stream()).distinct().toList());
     }
     for (Manifest.Witness witness : selected.witnesses()) {
       Path trace = files.witnesses().file(witness);
@@ -221,7 +223,8 @@ public final class RunPage {
         own.or(() -> manifest.entry(trace.header().model()).map(model -> model.runIn(specDir)))).guards();
     List<Guard> guards = broken.stream()
         .map(c -> new Guard(c.formula(), c.module(), c.line(), c.values().entrySet().stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, value -> value.getValue().literal()))))
+            .collect(Collectors.toMap(Map.Entry::getKey, value -> value.getValue().literal(), (first, second) -> first,
+                LinkedHashMap::new))))
         .toList();
     List<Excerpt> definitions =
         guards.stream().flatMap(g -> text.at(g.module(), g.line()).stream()).distinct().toList();

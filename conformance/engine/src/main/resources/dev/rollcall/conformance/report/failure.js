@@ -8,7 +8,7 @@ const DIVERGENCES = {
   REFUSED: ["The implementation refuses ", ", which the specification allows"],
   CRASHED: ["The implementation throws an exception in ", ""],
   STATE_DIFFERS: ["After ", ", the implementation's state differs from the specification's"],
-  INVARIANT_VIOLATED: ["After ", ", the implementation violates a property"],
+  INVARIANT_VIOLATED: ["In the state after ", ", the implementation violates a property"],
   PERFORMED_THOUGH_DISABLED: ["The implementation takes ", " where the specification forbids it"],
   CHANGED_THOUGH_REFUSED: ["The implementation refuses ", " but changes its state"],
   HIDDEN_STATE_DIFFERS: ["After ", ", the implementation's hidden state depends on the path taken"],
@@ -69,17 +69,25 @@ function comparison(trace) {
       element("tr", {}, element("th", {scope: "rowgroup", colspan: 4}, lane || "shared")), rows.map(row))));
 }
 
+/** Renders the class that the verdict's answer blames, if it blames one. */
+function javaClass() {
+  const name = verdict?.answer.text.match(/^Java class: (.*)/m)?.[1];
+  return name ? element("p", {}, element("strong", {class: "bad"}, "Java class: "), element("code", {}, name)) : "";
+}
+
 function failure(trace) {
   const {tried, unproved, story, details, kind, command: again} = trace.notes;
   const {guards, definitions} = trace.comment;
   const states = comparison(trace);
   const outdated = details?.match(/^(Outdated read: )(.*(?:\n  .*)*)/m);
-  const isExplained = states && ["STATE_DIFFERS", "PERFORMED_THOUGH_DISABLED"].includes(kind);
+  const isExplained = kind === "INVARIANT_VIOLATED"
+    || (states && ["STATE_DIFFERS", "PERFORMED_THOUGH_DISABLED"].includes(kind));
   return element("article", {}, element("h3", {}, headline(trace)), element("div", {class: states && "beside"},
     element("div", {},
       unproved && story ? element("p", {}, story) : "",
       endingOf(trace.notes) ? element("pre", {}, `The behaviour takes ${counted(trace.states.length - 1, "step")}, `,
         trace.notes.ending) : "",
+      javaClass(),
       brokenGuards(guards),
       outdated ? element("p", {}, element("strong", {class: "bad"}, outdated[1]), outdated[2]) : "",
       violationsOf(trace).map(text => element("p", {}, element("strong", {class: "bad"}, "Violated: "), text)),
@@ -103,8 +111,10 @@ function failures() {
   // Show the failing trace only if it is the root cause; otherwise it appears in the list of problems.
   const cause = first && (trace || !answer) ? failure(first) : answer ? element("pre", {}, answer) : list;
   const changed = trace && answer.match(/^Changed definitions: .*(\n  \S.*)*/m);
+  // After an edit that breaks a property, the mutants that no longer apply name the guard that is gone.
+  const isListOpen = problems.length > 1 && (!answer || Boolean(changed && verdict.answer.kind === "specification"));
   return (first || problems.length) && section("failures", "What failed",
     changed ? element("p", {}, changed[0]) : "", cause,
-    cause !== list && problems.length ? element("details", {open: !answer && problems.length > 1},
+    cause !== list && problems.length ? element("details", {open: isListOpen},
       element("summary", {}, `All problems (${problems.length})`), list) : "");
 }

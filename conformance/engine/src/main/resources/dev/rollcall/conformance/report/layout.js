@@ -8,14 +8,15 @@ const counted = (count, one, many = `${one}s`) => `${number(count)} ${count === 
 const sum = (rows, field) => rows.reduce((total, row) => total + row[field], 0);
 const linkTo = (trace, step, text) => element("a", {href: `#${encodeURIComponent(trace.name)}/${step}`}, text);
 
-/** Renders a result icon: true for passed, false for failed, undefined for undecided. */
+/** Renders a result icon: true for passed, false for failed, undefined for no result, which the caller explains. */
 function mark(passed) {
-  const [style, label, sign] = passed === undefined ? ["quiet", "undecided", "?"]
+  const [style, label, sign] = passed === undefined ? ["quiet", "no result", "\u2013"]
     : passed ? ["good", "ok", "\u2713"] : ["bad", "failed", "\u2717"];
   return element("span", {class: `result ${style}`, role: "img", "aria-label": label}, sign);
 }
 
-const marked = (passed, name) => element("span", {}, mark(passed), " ", breakable(name));
+const marked = (passed, name) => element("span", {}, mark(passed), " ", breakable(name),
+  passed === undefined ? element("small", {class: "quiet"}, " (not established)") : "");
 
 /** Renders a section that is always expanded. */
 function section(id, heading, ...children) {

@@ -94,13 +94,14 @@ function violation() {
     verdict.answer.kind === "inconsistent" ? element("p", {}, conclusion()) : ""];
 }
 
-/** Names the properties whose proof failed, and the guarantees that the run has left open. */
+/** Names the properties whose proof failed, and the guarantees of the selected models that the run has left open. */
 function undecided() {
   const open = new Set(verdict.proofs.flatMap(proof => proof.properties).filter(p => p.status === "open").map(p => p.name));
-  const rest = (data.guarantees ?? []).map(each => each.property).filter(name => holds(evidenceOf(name)) === undefined);
+  const rest = (data.guarantees ?? []).map(each => each.property)
+    .filter(name => data.selectedProperties.includes(name) && holds(evidenceOf(name)) === undefined);
   return [
     open.size ? element("p", {}, mark(false), " Not proved: ", element("strong", {}, [...open].join(", "))) : "",
-    rest.length ? element("p", {class: "quiet"}, mark(undefined), ` Not established by this run: ${rest.join(", ")}`) : ""];
+    rest.length ? element("p", {class: "quiet"}, `Not established by this run: ${rest.join(", ")}`) : ""];
 }
 
 function guarantee({property, statement}, found) {

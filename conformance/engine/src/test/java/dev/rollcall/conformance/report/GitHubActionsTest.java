@@ -75,7 +75,7 @@ class GitHubActionsTest {
     assertThat(report("the implementation diverges from model Small:\n\nDIVERGED  in state 1, trying Acquire(c = "
         + "100%): Safe",
         Map.of("GITHUB_ACTIONS", "true"))).isEqualTo("::error file=src/Acquire.java,line=3::"
-            + "the implementation diverges from model Small:%0A%0ADIVERGED  in state 1, trying Acquire(c = 100%25): "
+            + "the implementation diverges from model Small:%0ADIVERGED  in state 1, trying Acquire(c = 100%25): "
             + "Safe");
   }
 

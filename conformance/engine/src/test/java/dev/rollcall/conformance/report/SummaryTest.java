@@ -132,4 +132,24 @@ class SummaryTest {
     assertThat(print(verdict)).containsSubsequence("FAIL Sound", "violated by the implementation", "ok   Safe")
         .doesNotContain("ok   Sound");
   }
+
+  @Test
+  void the_command_of_a_port_stays_text_in_the_markdown_summary() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    Verdict verdict = Verdicts.verified()
+        .withScope(new Verdict.ScopeRow(List.of(), List.of("<i>"), "./port <b> [a](b) *c* `d` $e$\n# f"));
+    new Summary(verdict, new PrintStream(bytes, true, StandardCharsets.UTF_8)).printMarkdown();
+    assertThat(bytes.toString(StandardCharsets.UTF_8))
+        .startsWith("### VERIFIED (port ./port &lt;b&gt; \\[a\\](b) \\*c\\* \\`d\\` \\$e\\$ # f, quick)")
+        .contains("Left out: &lt;i&gt;.");
+  }
+
+  @Test
+  void a_property_of_a_model_that_tlc_did_not_finish_is_explained_in_words() {
+    Verdict verdict = new Verdict(false, "quick", 1,
+        List.of(new Verdict.ModelRow("Small", "", false, false, "Safe", List.of("Safe", "Sound"), 9, 9, 2, 1)),
+        List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), Map.of(), Map.of(), List.of(),
+        List.of(), List.of("model Small: Safe is violated after 2 steps"), false, List.of(), 2);
+    assertThat(print(verdict)).containsSubsequence("FAIL Safe", "--   Sound", "not established").doesNotContain("?");
+  }
 }

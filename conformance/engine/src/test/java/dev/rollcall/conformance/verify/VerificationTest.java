@@ -170,7 +170,7 @@ class VerificationTest extends DoorVerification {
     assertThat(out.toString(UTF_8).lines()).hasSameSizeAs(verdict.problems())
         .anyMatch(
             line -> line.startsWith("::error file=Door.tla,line=22::the implementation diverges from model "
-                + "Small:%0A%0ADIV"));
+                + "Small:%0ADIV"));
   }
 
   @Test

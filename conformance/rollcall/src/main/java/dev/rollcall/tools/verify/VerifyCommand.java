@@ -8,6 +8,7 @@ import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.MessageRow;
 import dev.rollcall.conformance.report.ReportPage;
 import dev.rollcall.conformance.report.Summary;
+import dev.rollcall.conformance.report.Timelines;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.TlcMessages;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -20,6 +21,7 @@ import dev.rollcall.tools.accept.ProjectFiles;
 import dev.rollcall.tools.accept.RemainingWork;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.CommandEnvironment;
+import dev.rollcall.tools.cli.GitHubLog;
 import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Range;
 import dev.rollcall.tools.cli.Rollcall;
@@ -285,11 +287,11 @@ final class VerifyCommand implements Callable<Integer> {
 
   /** Prints and writes the verdict, and returns the exit code. */
   private int report(Subject subject, Verdict verdict) throws IOException {
-    Summary summary = new Summary(verdict, System.out);
     if (details) {
-      summary.print();
+      // A run on a manifest has printed each problem in full when it found it.
+      new Summary(subject.model.isEmpty() ? Timelines.omittedFromAnswer(verdict) : verdict, System.out).print();
     } else {
-      summary.printBrief(subject.headline);
+      new Summary(verdict, System.out).printBrief(subject.headline);
     }
     publish(verdict, subject.model);
     System.out.println("Details: " + verdictFile());
@@ -305,7 +307,7 @@ final class VerifyCommand implements Callable<Integer> {
         fresh || environment().variables().containsKey("CI"), everyTransition);
     System.err.printf(Locale.ROOT, "Verifying the %s models of %s, %sseed %d%n", models, options.specDir(),
         scope.names().isEmpty() ? "" : "only " + String.join(", ", scope.names()) + ", ", random.seed);
-    VerifyConsole console = new VerifyConsole(details, options.failFast());
+    VerifyConsole console = new VerifyConsole(details);
     Verification verification = new Verification(options, systems, console::progress, console::problem)
         .limitedTo(scope.names())
         .cachingReplaysOn(StoreOptions.Kind.MEMORY.title())
@@ -350,7 +352,8 @@ final class VerifyCommand implements Callable<Integer> {
   private void publish(Verdict verdict, Optional<TlcRun> own) throws IOException {
     verdict.write(verdictFile());
     GitHubActions.report(verdict, own.map(TlcRun::specDir).orElseGet(workspace::specDir),
-        own.map(model -> ModuleFiles.of(model.specDir(), model.rootModule())), environment().variables(), System.out);
+        own.map(model -> ModuleFiles.of(model.specDir(), model.rootModule())), environment().variables(),
+        GitHubLog.commands());
   }
 
   private CommandEnvironment environment() {

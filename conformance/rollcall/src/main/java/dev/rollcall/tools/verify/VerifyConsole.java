@@ -3,6 +3,7 @@ package dev.rollcall.tools.verify;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.TextLayout;
+import dev.rollcall.conformance.report.Timelines;
 import dev.rollcall.conformance.verify.StageResult;
 import dev.rollcall.tools.workspace.ConsoleProgress;
 import dev.rollcall.tools.workspace.ConsoleProgress.Verbosity;
@@ -18,11 +19,9 @@ final class VerifyConsole {
 
   private final long start = System.nanoTime();
   private final boolean details;
-  private final boolean failFast;
 
-  VerifyConsole(boolean details, boolean failFast) {
+  VerifyConsole(boolean details) {
     this.details = details;
-    this.failFast = failFast;
   }
 
   Progress progress(String stage, int jobs) {
@@ -68,15 +67,11 @@ final class VerifyConsole {
     }
   }
 
-  /**
-   * Prints a failure as soon as it is found. A fail-fast run prints only its first line, because the full explanation
-   * follows shortly. Other runs print all of it, because they may continue for minutes.
-   */
+  /** Announces a failure as soon as it is found. The explanation and the timeline follow when the run ends. */
   void failed(String cause) {
     if (!details) {
       ConsoleProgress.clearLine();
-      String shown = failFast ? cause.lines().findFirst().orElse("") : cause.stripTrailing();
-      System.err.printf(Locale.ROOT, "  %6.1f s  failed: %s%n", seconds(), shown);
+      System.err.printf(Locale.ROOT, "  %6.1f s  failed: %s%n", seconds(), Timelines.headline(cause));
     }
   }
 

@@ -40,6 +40,7 @@ public final class Problems {
   private final Consumer<String> listener;
   private final List<Problem> all = new ArrayList<>();
   private Consumer<String> causeListener = text -> {};
+  private boolean expectsOutdatedFiles;
   private boolean areModelsChecked;
   private boolean isAborted;
   private boolean isCutShort;
@@ -55,6 +56,15 @@ public final class Problems {
     causeListener = receiver;
   }
 
+  /** Prepares a run that rewrites the generated files. The listener then does not receive the outdated ones. */
+  public synchronized void expectOutdatedFiles() {
+    expectsOutdatedFiles = true;
+  }
+
+  private synchronized boolean isExpected(Problem problem) {
+    return expectsOutdatedFiles && problem.kind() == Kind.OUTDATED;
+  }
+
   /** Adds a check's problems, unless the run is stopping: the failures of cancelled checks are meaningless. */
   public synchronized void add(Collection<Problem> found) {
     if (!shouldStop()) {
@@ -63,7 +73,9 @@ public final class Problems {
   }
 
   private synchronized void report(Problem problem) {
-    listener.accept(problem.text());
+    if (!isExpected(problem)) {
+      listener.accept(problem.text());
+    }
     if (problem.kind() != Kind.OUTDATED && !hasAnyUpTo(problem.kind())) {
       causeListener.accept(problem.text());
     }
@@ -164,5 +176,10 @@ public final class Problems {
   public synchronized List<Problem> all() {
     return all.stream().filter(problem -> !(problem.kind() == Kind.UNPROVABLE && hasAnyUpTo(Kind.VIOLATED)))
         .sorted(Comparator.comparing(Problem::kind)).toList();
+  }
+
+  /** Like {@link #all}, but without the outdated files of a run that {@linkplain #expectOutdatedFiles expects} them. */
+  public synchronized List<Problem> unexpected() {
+    return all().stream().filter(problem -> !isExpected(problem)).toList();
   }
 }
