@@ -77,7 +77,7 @@ class ClaimsTest {
   }
 
   private Claims claims(UnaryOperator<String> edit) throws IOException {
-    return Claims.of(meaning(edit), edit.apply(CONFIG));
+    return Claims.of(meaning(edit), edit.apply(CONFIG)).withValues(new Bounds(directory).of("M", edit.apply(CONFIG)));
   }
 
   private List<String> changes(String old, String now) throws IOException {
@@ -97,9 +97,10 @@ class ClaimsTest {
       Max < 9           | Max < 3           | dropped ASSUME Max < 9, new ASSUME Max < 3
       _used /\\ Fair    | _used             | dropped fairness WF_used(Give)
       used > 0          | used > 1          | changed fairness WF_used(Give)
-      Max = 2           | Max = 1           | changed CONSTANT Max
-      2 * n             | 3 * n             | changed CONSTANT Limit
-      used < 5          | used < 1          | changed CONSTRAINT Bound
+      Max = 2           | Max = 1           | changed CONSTANT Max (2 -> 1)
+      2 * n             | 3 * n             | changed CONSTANT Limit (Twice(n) == 2 * n -> Twice(n) == 3 * n)
+      used < 5          | used < 1          | changed CONSTRAINT Bound (used < 5 -> used < 1)
+      CONSTRAINT Bound  | ''                | dropped CONSTRAINT Bound (used < 5)
       """)
   @Tag("slow")
   void an_edit_changes_exactly_the_claims_that_reach_it(String old, String now, String expected) throws IOException {
@@ -160,6 +161,26 @@ class ClaimsTest {
     Claims pinned = Claims.read(directory).get("A");
     assertThat(same.since(pinned)).isEmpty();
     assertThat(withTuples("<<used, spare>>", "5").since(pinned)).hasSize(3).contains("changed PROPERTY Grows");
+  }
+
+  @Test
+  void a_file_without_values_stays_valid_and_a_change_shows_the_new_value() throws IOException {
+    Claims same = claims(text -> text);
+    Claims.write(directory, Map.of("A", same.withValues(Map.of())));
+    Claims pinned = Claims.read(directory).get("A");
+    assertThat(same.since(pinned)).isEmpty();
+    assertThat(claims(text -> text.replace("Max = 2", "Max = 1")).since(pinned))
+        .containsExactly("changed CONSTANT Max (not recorded -> 1)");
+  }
+
+  @Test
+  void changed_constants_are_found_without_tlc_and_whatever_their_layout() throws IOException {
+    Claims.write(directory, Map.of("A", claims(text -> text.replace("Max = 2", "Max = {\"a/b c\", \"d\"}"))));
+    List<Manifest.Proof> entries = List.of(new Manifest.Proof("A", "M", "M.cfg", ModelSet.QUICK));
+    Files.writeString(directory.resolve("M.cfg"), CONFIG.replace("Max = 2", "Max={ \"a/b c\" ,\"d\" } (* same *)"));
+    assertThat(Claims.changedConstants(directory, entries)).isEmpty();
+    Files.writeString(directory.resolve("M.cfg"), CONFIG);
+    assertThat(Claims.changedConstants(directory, entries)).containsExactly("Max ({\"a/b c\", \"d\"} -> 2)");
   }
 
   @Test

@@ -273,7 +273,7 @@ class ChangeTest extends DoorVerification {
     door.replacing("Door.tla", "Next ==", "Few == \\A c \\in Clients : uses[c] < 2\n\nNext ==")
         .replacing("Larger.cfg", "INVARIANTS", "CONSTRAINT Few\nINVARIANTS");
     assertThat(verification(CORRECT, ModelSet.STANDARD, true).run().problems())
-        .containsExactly("new CONSTRAINT Few, in Larger");
+        .containsExactly("new CONSTRAINT Few (\\A c \\in Clients : uses[c] < 2), in Larger");
   }
 
   @Test
@@ -383,7 +383,7 @@ class ChangeTest extends DoorVerification {
   void a_smaller_bound_or_a_dropped_property_outside_the_set_must_be_accepted() throws Exception {
     door.replacing("Larger.cfg", "{c1, c2}", "{c1}").replacing("Larger.cfg", "  MutualExclusion\n", "");
     assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems())
-        .containsExactly("changed CONSTANT Clients; dropped INVARIANT MutualExclusion, in Larger");
+        .containsExactly("changed CONSTANT Clients ({c1, c2} -> {c1}); dropped INVARIANT MutualExclusion, in Larger");
   }
 
   @Test

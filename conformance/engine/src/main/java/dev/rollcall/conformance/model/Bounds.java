@@ -1,0 +1,62 @@
+package dev.rollcall.conformance.model;
+
+import dev.rollcall.conformance.model.ModuleFiles.Definition;
+import dev.rollcall.conformance.tlc.ConfigFile;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.stream.Collectors;
+
+/**
+ * Reads the values of a model's constants and other bounds as text, without TLC. Where the configuration names a
+ * definition, its text is part of the value if it has only one line. An instance reads each file once. Not thread-safe.
+ */
+public final class Bounds {
+  private static final List<String> DEFINED = List.of("CONSTRAINT", "ACTION_CONSTRAINT", "VIEW", "SYMMETRY");
+
+  private final Path specDir;
+  private final Configurations configurations;
+  private final Map<String, List<Definition>> definitionsByRoot = new HashMap<>();
+
+  public Bounds(Path specDir) {
+    this.specDir = specDir;
+    this.configurations = Configurations.in(specDir);
+  }
+
+  /** Returns the values by {@linkplain Claims claim}, such as {@code CONSTANT Nodes}. */
+  public Map<String, String> of(Manifest.Configured entry) {
+    return of(entry.module(), configurations.text(entry.cfg()));
+  }
+
+  /** @param config the text of a TLC configuration of the module */
+  Map<String, String> of(String module, String config) {
+    Map<String, String> values = new HashMap<>();
+    Map<String, Map<String, String>> sections = ConfigSections.of(config);
+    sections.getOrDefault("CONSTANTS", Map.of()).forEach((name, entry) -> {
+      String assignment = entry.substring(name.length()).strip();
+      String value = ConfigFile.tokens(assignment.replaceFirst("=|<-", "")).stream().map(MatchResult::group)
+          .map(token -> token.equals(",") ? ", " : token).collect(Collectors.joining());
+      values.put("CONSTANT " + name, assignment.startsWith("=") ? value : line(module, value).orElse(value));
+    });
+    for (String keyword : DEFINED) {
+      sections.getOrDefault(keyword, Map.of()).keySet().forEach(name -> line(module, name)
+          .ifPresent(line -> values.put(keyword + " " + name, line.split("==", 2)[1].strip())));
+    }
+    return values;
+  }
+
+  /** Returns the text of a definition without comments; empty if it has several lines. */
+  private Optional<String> line(String module, String name) {
+    return definitionsByRoot.computeIfAbsent(module, this::definitions).stream()
+        .filter(definition -> definition.name().equals(name)).findFirst()
+        .filter(definition -> definition.end() == definition.start() + 1)
+        .map(definition -> definition.code().get(definition.start()).strip().replaceAll("\\s+", " "));
+  }
+
+  private List<Definition> definitions(String root) {
+    return ModuleFiles.of(specDir, root).stream().flatMap(file -> ModuleFiles.definitions(file).stream()).toList();
+  }
+}
