@@ -2,6 +2,7 @@ package dev.rollcall.conformance.model;
 
 import dev.rollcall.conformance.report.Git;
 import dev.rollcall.conformance.report.TextLayout;
+import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
@@ -9,10 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,21 +34,52 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
   /** Distinguishes a generated index of the traces from a project's own page. */
   private static final String GENERATED_INDEX = "generates the traces and this page";
   private static final Pattern FORBIDS_MARKERS = Pattern.compile("\"" + ManifestReader.INTACT + "\"\\s*:\\s*true");
+  /** An entry of Git's list of unmerged files: its stage, and its name if it is in the directory itself. */
+  private static final Pattern UNMERGED = Pattern.compile(" ([123])\t([^/\\x00]+)\\x00");
 
   private record Conflict(Path file, int line, boolean isGenerated) {}
 
-  /** A text with either side of each conflict. Both versions have everything that was merged without a conflict. */
-  private record Sides(String ours, String theirs) {
-    private static final Pattern CONFLICT =
-        Pattern.compile("(?ms)^<{7}(?=\\s)[^\n]*\n(.*?)^={7}\n(.*?)^>{7}(?=\\s)[^\n]*\n");
-    /** Some styles of marker add the common ancestor after the first side. */
-    private static final Pattern ANCESTOR = Pattern.compile("(?ms)^\\|{7}\\s.*");
+  /**
+   * A text with either side of each conflict. Both versions have everything that was merged without a conflict.
+   *
+   * @param starts the numbers of the lines on which the conflicts begin
+   */
+  private record Sides(String ours, String theirs, List<Integer> starts) {
+    /** Git's attribute conflict-marker-size sets the length, which is the same for all markers of one conflict. */
+    private static final Pattern START = Pattern.compile("(<++)(?: .*|)");
 
     static Sides of(String text) {
-      Matcher conflicts = CONFLICT.matcher(text.lines().collect(Collectors.joining("\n", "", "\n")));
-      String ours =
-          conflicts.replaceAll(each -> Matcher.quoteReplacement(ANCESTOR.matcher(each.group(1)).replaceAll("")));
-      return new Sides(ours, conflicts.replaceAll("$2"));
+      List<String> lines = text.lines().toList();
+      StringBuilder ours = new StringBuilder();
+      StringBuilder theirs = new StringBuilder();
+      List<Integer> starts = new ArrayList<>();
+      int next = 0;
+      while (next < lines.size()) {
+        Matcher start = START.matcher(lines.get(next));
+        int size = start.matches() ? start.end(1) : 0;
+        int middle = size == 0 ? lines.size() : find("=".repeat(size), lines, next);
+        int end = find(">".repeat(size), lines, middle);
+        if (end == lines.size()) {
+          ours.append(lines.get(next)).append('\n');
+          theirs.append(lines.get(next)).append('\n');
+          next++;
+        } else {
+          // Some styles of marker add the common ancestor after the first side.
+          int ancestor = find("|".repeat(size), lines.subList(0, middle), next);
+          lines.subList(next + 1, ancestor).forEach(line -> ours.append(line).append('\n'));
+          lines.subList(middle + 1, end).forEach(line -> theirs.append(line).append('\n'));
+          starts.add(next + 1);
+          next = end + 1;
+        }
+      }
+      return new Sides(ours.toString(), theirs.toString(), starts);
+    }
+
+    /** Returns the index of the next line with this marker, or the number of lines if there is none. */
+    private static int find(String marker, List<String> lines, int from) {
+      return IntStream.range(from, lines.size())
+          .filter(i -> lines.get(i).equals(marker) || lines.get(i).startsWith(marker + " ")).findFirst()
+          .orElse(lines.size());
     }
   }
 
@@ -93,9 +128,10 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
    */
   public List<Path> resolveGenerated() throws IOException, InterruptedException {
     List<Conflict> conflicts = all();
-    List<Path> files =
-        conflicts.stream().allMatch(Conflict::isGenerated) ? conflicts.stream().map(Conflict::file).toList()
-            : List.of();
+    if (!conflicts.stream().allMatch(Conflict::isGenerated)) {
+      return List.of();
+    }
+    List<Path> files = new ArrayList<>(conflicts.stream().map(Conflict::file).toList());
     for (Path file : files) {
       Sides text = Sides.of(TextFile.read(file));
       if (file.equals(specDir.resolve(Claims.FILE).normalize())) {
@@ -107,7 +143,47 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
         Pins.replace(file, whole.map(trace -> trace + "\n").orElse(text.ours));
       }
     }
+    files.addAll(resolveDeletedTraces());
     return files;
+  }
+
+  /**
+   * Resolves the traces that one side has deleted and the other has changed, and returns them. Git leaves such a trace
+   * without markers. It is deleted unless the manifest lists its witness, or Git could not restore it.
+   */
+  private List<Path> resolveDeletedTraces() throws IOException, InterruptedException {
+    Map<String, String> stages = new TreeMap<>();
+    UNMERGED.matcher(Git.output(tracesDir, "ls-files", "--unmerged", "-z").orElse("")).results()
+        .forEach(entry -> stages.merge(entry.group(2), entry.group(1), String::concat));
+    List<Path> resolved = new ArrayList<>();
+    for (Map.Entry<String, String> entry : stages.entrySet()) {
+      Path file = tracesDir.resolve(entry.getKey()).normalize();
+      // Stage 1 is the common ancestor, and stages 2 and 3 are the two sides.
+      if (!isTrace(file) || !entry.getValue().matches("1[23]") || !Files.isRegularFile(file)) {
+        continue;
+      }
+      String changedSide = ":" + entry.getValue().charAt(1) + ":./" + entry.getKey();
+      if (readManifest().witnesses().stream().anyMatch(each -> entry.getKey().equals(each.name() + ItfWriter.SUFFIX))) {
+        resolved.add(file);
+      } else if (Git.output(tracesDir, "cat-file", "--filters", changedSide)
+          .equals(Optional.of(TextFile.read(file).strip()))) {
+        Files.delete(file);
+        resolved.add(file);
+      }
+    }
+    return resolved;
+  }
+
+  /** Returns the verdict with an answer that ends with the files whose conflicts were resolved, if there are any. */
+  public static Verdict naming(List<Path> resolved, Verdict verdict) {
+    if (resolved.isEmpty()) {
+      return verdict;
+    }
+    Verdict.Answer answer = verdict.answer();
+    String files = resolved.stream().map(file -> "\n  " + file + (Files.exists(file) ? "" : " (deleted)"))
+        .collect(Collectors.joining());
+    return verdict.with(verdict.checkout(), new Verdict.Answer(answer.kind(),
+        answer.text() + "\nResolved the conflicts in these files, which still need git add:" + files, answer.trace()));
   }
 
   private List<Conflict> all() {
@@ -146,9 +222,12 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
   private Optional<Conflict> conflictIn(Path file) {
     try {
       String text = TextFile.readSource(file);
-      List<Integer> markers = TextFile.conflictMarkers(text);
-      return markers.isEmpty() ? Optional.empty()
-          : Optional.of(new Conflict(file, markers.get(0), isGenerated(file, Sides.of(text))));
+      if (!text.startsWith("<") && !text.contains("\n<") && !text.contains("\n>")) {
+        return Optional.empty();
+      }
+      Sides sides = Sides.of(text);
+      return Stream.concat(TextFile.conflictMarkers(text).stream(), sides.starts.stream()).min(Integer::compare)
+          .map(line -> new Conflict(file, line, isGenerated(file, sides)));
     } catch (IOException e) {
       return Optional.empty(); // The check that needs the file reports the error.
     }

@@ -65,10 +65,11 @@ class MergeConflictsTest {
     return () -> Files.writeString(spec.resolve(name), text);
   }
 
-  /** Returns the claims of one model. Each word is a claim's letter and its hash, such as {@code A1}. */
+  /** Returns the claims of one model. Each word is a claim's letter, its hash and any value, as in {@code A1=x}. */
   private static Map<String, Claims> claims(String words) {
     Map<String, Claims.Hashes> hashes = new TreeMap<>();
-    Stream.of(words.split(" ")).forEach(word -> hashes.put(word.substring(0, 1), Claims.Hashes.parse(word)));
+    Stream.of(words.split(" "))
+        .forEach(word -> hashes.put(word.substring(0, 1), Claims.Hashes.parse(word.replace('=', ' '))));
     return Map.of("Small", new Claims(hashes));
   }
 
@@ -102,6 +103,72 @@ class MergeConflictsTest {
     conflict("merge", accepted("A1 B1 C1"), accepted(ours), accepted(theirs));
     conflicts.resolveGenerated();
     assertThat(changesTo(ours)).containsExactly(change + ", in Small");
+  }
+
+  @Test
+  void a_bound_in_conflict_is_listed_with_the_values_of_both_sides() throws Exception {
+    conflict("merge", accepted("A1=3"), accepted("A2=4"), accepted("A3=5"));
+    conflicts.resolveGenerated();
+    assertThat(changesTo("A2=4")).containsExactly("changed A (4 or 5 -> 4)" + DISPUTED + ", in Small");
+  }
+
+  @Test
+  void a_model_that_git_lists_under_two_values_has_accepted_neither() throws IOException {
+    file(Claims.FILE, "{\"A\": {\"A2 4\": [\"Small\"], \"A3 5\": [\"Small\"]}}").apply();
+    assertThat(changesTo("A3=5")).containsExactly("changed A (4 or 5 -> 5)" + DISPUTED + ", in Small");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"merge, 32", "diff3, 32", "diff3, 8", "merge, 3", "diff3, 1"})
+  void markers_of_any_length_are_resolved(String style, int size) throws Exception {
+    file(".gitattributes", "* conflict-marker-size=" + size).apply();
+    conflict("-c merge.conflictStyle=" + style + " merge", file(Pins.FILE, "base\n"), file(Pins.FILE, "ours\n"),
+        file(Pins.FILE, "theirs\n"));
+    assertThat(spec.resolve(Pins.FILE)).content().startsWith("<".repeat(size) + " HEAD");
+    assertThat(conflicts.resolveGenerated()).containsExactly(spec.resolve(Pins.FILE));
+    assertThat(spec.resolve(Pins.FILE)).hasContent("ours");
+  }
+
+  @Test
+  void a_tuple_at_the_start_of_a_line_is_no_marker() throws Exception {
+    file("M.tla", "<< a,\n<<\nb\n>> >>\n====\n").apply();
+    file(Pins.FILE, CONFLICT).apply();
+    assertThat(conflicts.resolveGenerated()).containsExactly(spec.resolve(Pins.FILE));
+  }
+
+  /** One side deletes the trace, and the other changes it. */
+  private Path deleteAndChangeTheTrace(boolean weDelete, String witnesses) throws Exception {
+    file("M.tla", "---- MODULE M ----\n====\n").apply();
+    file("Visit.cfg", "").apply();
+    file(Manifest.FILE, "{\"witnesses\": [" + witnesses + "]}").apply();
+    Edit delete = () -> Files.delete(spec.resolve(TRACE));
+    Edit change = file(TRACE, "changed\n");
+    conflict("merge", file(TRACE, "base\n"), weDelete ? delete : change, weDelete ? change : delete);
+    return spec.resolve(TRACE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_trace_that_one_side_deleted_goes_with_its_witness(boolean weDelete) throws Exception {
+    Path trace = deleteAndChangeTheTrace(weDelete, "");
+    assertThat(conflicts.resolveGenerated()).containsExactly(trace);
+    assertThat(trace).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_trace_that_one_side_deleted_stays_with_its_witness(boolean weDelete) throws Exception {
+    Path trace = deleteAndChangeTheTrace(weDelete, """
+        {"name": "Visit", "system": "s", "module": "M", "kind": "state", "depth": 1}""");
+    assertThat(conflicts.resolveGenerated()).containsExactly(trace);
+    assertThat(trace).hasContent("changed");
+  }
+
+  @Test
+  void a_trace_that_git_could_not_restore_is_not_deleted() throws Exception {
+    Path trace = Files.writeString(deleteAndChangeTheTrace(true, ""), "edited after the merge");
+    assertThat(conflicts.resolveGenerated()).isEmpty();
+    assertThat(trace).exists();
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.verify;
 
 import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.MergeConflicts;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
@@ -183,9 +184,9 @@ final class VerifyCommand implements Callable<Integer> {
     }
     refuseConflictingOptions(subject);
     refuseIgnoredOptions(subject);
-    if (accept) { // The verification would resolve them too, but the manifest is needed before it starts.
-      workspace.conflicts().resolveGenerated().forEach(file -> System.out.println("Resolved the conflicts in " + file));
-    }
+    // The verification would resolve them too, but the manifest is needed before it starts.
+    List<Path> resolved = accept ? workspace.conflicts().resolveGenerated() : List.of();
+    resolved.forEach(file -> System.out.println("Resolved the conflicts in " + file));
     scope.requireIn(set.models(), workspace);
     if (set.deep) {
       return new DeepExploration(workspace, Production.systems()).run(scope.names(), Duration.ofMinutes(minutes));
@@ -193,7 +194,7 @@ final class VerifyCommand implements Callable<Integer> {
     FileChannel lock = workspace.lockOutput();
     try {
       discardPreviousResult(subject);
-      return report(subject, store.run(stores -> check(subject, stores)));
+      return report(subject, MergeConflicts.naming(resolved, store.run(stores -> check(subject, stores))));
     } finally {
       lock.close();
     }

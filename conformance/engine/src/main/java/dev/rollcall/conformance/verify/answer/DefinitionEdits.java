@@ -64,11 +64,13 @@ final class DefinitionEdits {
 
   /**
    * Finds a definition's accepted text in Git's index. If the edit is already staged or committed, uses the commit that
-   * last changed {@code definitions.json}.
+   * last changed {@code definitions.json}. If a merge has lost the text, it is in one of the merged commits.
    */
   private Optional<List<String>> acceptedCode(Change change) {
     return acceptedCode(change, INDEX).or(() -> git("rev-list", "--max-count=1", "HEAD", "--", Definitions.FILE)
-        .flatMap(commit -> acceptedCode(change, commit)));
+        .flatMap(commit -> Stream
+            .of(commit, "MERGE_HEAD", "REBASE_HEAD", "CHERRY_PICK_HEAD", commit + "^2", commit + "^1")
+            .flatMap(revision -> acceptedCode(change, revision).stream()).findFirst()));
   }
 
   private Optional<List<String>> acceptedCode(Change change, String revision) {

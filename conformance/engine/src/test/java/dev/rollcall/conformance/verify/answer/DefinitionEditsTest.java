@@ -63,6 +63,24 @@ class DefinitionEditsTest {
   }
 
   @Test
+  void a_text_that_a_merge_has_lost_is_shown_before_and_after_its_commit() throws Exception {
+    commit();
+    assertThat(Git.output(root, "branch", "ours")).isPresent();
+    assertThat(Git.output(root, "checkout", "-b", "theirs")).isPresent();
+    Definitions.write(door.replacing("Door.tla", "(holder) <= 1", "(holder) <= 2").directory());
+    commit();
+    assertThat(Git.output(root, "checkout", "ours")).isPresent();
+    door.replacing("Door.tla", "(holder) <= 1", "(holder) <= 3");
+    commit();
+    assertThat(Git.output(root, "-c", "user.name=a", "-c", "user.email=a@example.org", "merge", "theirs")).isEmpty();
+    assertThat(Git.output(door.directory(), "checkout", "--ours", "Door.tla")).isPresent();
+    String lost = "  - MutualExclusion == Cardinality(holder) <= 2";
+    assertThat(edits()).contains(lost);
+    commit();
+    assertThat(edits()).contains(lost);
+  }
+
+  @Test
   void a_line_between_two_edits_is_not_shown() throws Exception {
     commit();
     door.replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c]", "  /\\ uses[c]")
