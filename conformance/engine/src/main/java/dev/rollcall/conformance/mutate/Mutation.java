@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -25,7 +27,8 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * <p>A file may use {@code Drop:} instead of {@code Replace:} and {@code With:}. The line must occur exactly once in
- * the definition. Matching ignores surrounding whitespace, comments, and the bullet of a dropped line.
+ * the definition. Matching ignores surrounding whitespace, comments, and the bullet of a dropped line. A list that
+ * loses its only conjunct becomes TRUE, and one that loses its only disjunct becomes FALSE.
  *
  * @param source the file that defines the mutation
  * @param what a one-sentence description of the fault
@@ -35,6 +38,10 @@ import java.util.stream.IntStream;
  */
 record Mutation(Path source, String what, String in, String line, String replacement) {
   private static final Set<String> FIELDS = Set.of("What", "In", "Drop", "Replace", "With");
+  /** Matches at the end of a text that an operand must follow. */
+  private static final Pattern OPENING = Pattern.compile("(==|=>|->|/\\\\|\\\\/|[:(~]|\\b(IN|IF|THEN|ELSE))$");
+  /** Matches at the start of a line that cannot be an operand. */
+  private static final Pattern CLOSING = Pattern.compile("[)}]|\\[] |(IN|THEN|ELSE)\\b");
 
   /**
    * Returns the mutation that a manifest entry describes.
@@ -98,10 +105,32 @@ record Mutation(Path source, String what, String in, String line, String replace
           + "; if the spec has changed, change the mutant with it");
     }
     int found = candidates.get(0);
-    String original = changed.get(found);
-    String indent = original.substring(0, original.length() - original.stripLeading().length());
-    changed.set(found, replacement.isEmpty() ? "" : indent + replacement);
+    String indent = changed.get(found).substring(0, indentOf(changed.get(found)));
+    Optional<String> text = replacement.isEmpty() ? neutralOperand(definition, found) : Optional.of(replacement);
+    changed.set(found, text.map(indent::concat).orElse(""));
     return String.join("\n", changed) + "\n";
+  }
+
+  /**
+   * Returns what takes the place of a dropped line that is a whole operand, such as the only item of a list: FALSE for
+   * a disjunct, and otherwise TRUE. Returns empty if the definition needs nothing there.
+   */
+  private static Optional<String> neutralOperand(Definition definition, int index) {
+    List<String> code = definition.code();
+    String dropped = code.get(index);
+    String before = String.join(" ", code.subList(definition.start(), index)).strip();
+    boolean continues = code.subList(index + 1, definition.end()).stream().filter(line -> !line.isBlank()).limit(1)
+        .anyMatch(next -> indentOf(next) >= indentOf(dropped) && !CLOSING.matcher(next.strip()).lookingAt());
+    if (continues || !OPENING.matcher(before).find()) {
+      return Optional.empty();
+    }
+    boolean isDisjunct = dropped.strip().matches("(\\\\/|\\\\lor\\b).*")
+        || (before.endsWith("\\/") && !dropped.strip().startsWith("/\\"));
+    return Optional.of(isDisjunct ? "FALSE" : "TRUE");
+  }
+
+  private static int indentOf(String line) {
+    return line.length() - line.stripLeading().length();
   }
 
   private List<Integer> occurrences(Definition definition, List<String> lines) {

@@ -139,7 +139,9 @@ public final class ProofMutants {
       return found
           .map(gap -> baseline.apply(written.definition()).map(old -> inconclusive(mutant, old))
               .orElseGet(() -> result(mutant, Optional.of(gap))));
-    } catch (SpecErrorException | UnprovableException e) {
+    } catch (SpecErrorException e) {
+      return Optional.of(new Result(mutant, false, SpecMutants.describe(e.error(), written.file())));
+    } catch (UnprovableException e) {
       return Optional.of(failed(mutant, e));
     }
   }

@@ -9,6 +9,7 @@ import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -18,7 +19,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Runs TLC on spec mutants. Each run checks only the property that the mutant must violate, so that a mutant cannot be
@@ -40,10 +43,12 @@ public final class SpecMutants {
    * The result of checking a mutant with TLC.
    *
    * @param killed whether the expected property is violated, and only because of the mutation
+   * @param module the mutated copy of the module
    * @param unmutated the failure of the same check without the mutation; empty if that check passed or did not run
    */
   public record Result(
-      Manifest.Mutant mutant, String what, boolean killed, CheckResult result, Optional<Outcome> unmutated) {
+      Manifest.Mutant mutant, String what, boolean killed, CheckResult result, Path module,
+      Optional<Outcome> unmutated) {
     /** Describes how the mutant was killed, or why it was not. */
     public String finding() {
       if (unmutated.isPresent()) {
@@ -52,7 +57,7 @@ public final class SpecMutants {
       } else if (result.outcome() instanceof Outcome.Violated violated) {
         return "TLC refuted " + violated.property() + " in " + count(violated.counterexample().steps().size(), "state");
       } else if (result.outcome() instanceof Outcome.SpecError error) {
-        return "TLC could not check it: " + error.message();
+        return describe(error, module);
       } else if (!result.passed()) {
         return ModelCheck.describe(result.outcome());
       }
@@ -75,7 +80,7 @@ public final class SpecMutants {
     Path directory = workDir.resolve(mutant.name()).resolve("unmutated");
     try {
       Optional<Outcome> failure = baseline.failure(mutant, violated.counterexample(), directory);
-      return new Result(mutant, found.what(), failure.isEmpty(), found.result(), failure);
+      return new Result(mutant, found.what(), failure.isEmpty(), found.result(), found.module(), failure);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot check the unmutated spec in " + directory, e);
     }
@@ -123,6 +128,18 @@ public final class SpecMutants {
     }
   }
 
+  /** Returns whether TLC can load a mutant. */
+  public boolean loads(Manifest.Mutant mutant) {
+    return fits(mutant) && loadError(query(mutant, write(mutant).overlay)).isEmpty();
+  }
+
+  /** Returns whether a mutant changes one of these definitions, or its new line names one. */
+  public boolean touchesAny(Manifest.Mutant mutant, Set<String> definitions) {
+    Mutation mutation = Mutation.of(mutant, specDir);
+    return definitions.contains(mutation.in())
+        || Stream.of(mutation.replacement().split("\\W+")).anyMatch(definitions::contains);
+  }
+
   private TlcRun query(Manifest.Mutant mutant, Path overlay) {
     try {
       return ModelCheck.query(specDir, mutant.module(), Files.createDirectories(overlay),
@@ -146,7 +163,25 @@ public final class SpecMutants {
     CheckResult result = Tlc.check(how.apply(query(mutant, written.overlay)));
     boolean killed = result.outcome() instanceof Outcome.Violated violated
         && violated.property().equals(mutant.violates());
-    return new Result(mutant, written.what, killed, result, Optional.empty());
+    Optional<Outcome> unmutated = result.outcome() instanceof Outcome.SpecError
+        ? loadError(query(mutant, workDir.resolve(mutant.name()).resolve("unmutated"))) : Optional.empty();
+    return new Result(mutant, written.what, killed, result, written.file(), unmutated);
+  }
+
+  private static Optional<Outcome> loadError(TlcRun run) {
+    try {
+      return Tlc.evaluate(run, any -> Optional.empty());
+    } catch (SpecErrorException e) {
+      return Optional.of(e.error());
+    }
+  }
+
+  /** Describes an error in a mutated spec. A line of the mutated module is located in the copy, not in the original. */
+  static String describe(Outcome.SpecError error, Path copy) {
+    String name = copy.toFile().getName();
+    String text = ModelCheck.describe(error);
+    return "TLC could not check the mutated text in " + copy + ": "
+        + (text.startsWith(name + ", ") ? text.substring(name.length() + 2) : text);
   }
 
   /**
@@ -157,7 +192,11 @@ public final class SpecMutants {
    * @param definition name of the definition that is changed
    * @param overlay directory with only that module
    */
-  record Written(String what, String module, String definition, Path overlay) {}
+  record Written(String what, String module, String definition, Path overlay) {
+    Path file() {
+      return overlay.resolve(module + ".tla");
+    }
+  }
 
   /** @throws BadManifestException if the mutant does not fit the spec */
   Written write(Manifest.Mutant mutant) {

@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MutationTest {
@@ -139,8 +140,30 @@ class MutationTest {
 
   @Test
   void a_mutation_leaves_a_removed_line_blank_so_that_line_numbers_are_preserved() {
-    assertThat(applied(replace("TakeMore", "/\\ free", ""))).isEqualTo(moduleWith(9, ""));
+    assertThat(applied(replace("Take", "/\\ free", ""))).isEqualTo(moduleWith(3, ""));
     assertThat(applied(replace("Take", "/\\ taken' = TRUE", ""))).isEqualTo(moduleWith(7, ""));
+  }
+
+  /** A semicolon separates the lines of the definition. The line with x is dropped. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      A ==;  /\\ x                                | '  TRUE'
+      A ==;  \\/ x                                | '  FALSE'
+      A ==;  x                                   | '  TRUE'
+      A ==;  /\\ \\E i \\in S :;       /\\ x;  /\\ b | '       TRUE'
+      A ==;  /\\ a =>;       \\/ x;  /\\ b         | '       FALSE'
+      A ==;  IF a THEN;  /\\ x;  ELSE b           | '  TRUE'
+      A ==;  LET b == a IN;  /\\ x                | '  TRUE'
+      A ==;  a \\/;  x                            | '  FALSE'
+      A ==;  /\\ x;  /\\ b                        | ''
+      A ==;  \\/ a;  \\/ x                        | ''
+      A == /\\ a;     /\\ x                       | ''
+      """)
+  void a_dropped_line_that_is_a_whole_operand_leaves_a_neutral_one(String definition, String left) throws IOException {
+    String text = ("---- MODULE M ----;" + definition + ";====;").replace(';', '\n');
+    Files.writeString(temp.resolve("M.tla"), text);
+    assertThat(replace("A", "x", "").applyTo(ModuleFiles.definition(temp, "M", "A").orElseThrow()))
+        .isEqualTo(text.replaceFirst(".*x", left));
   }
 
   @Test

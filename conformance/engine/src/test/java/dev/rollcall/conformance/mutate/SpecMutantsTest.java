@@ -65,7 +65,23 @@ class SpecMutantsTest {
     door.with("mutants/Acquire.typo.mutant", "What: w", "In: Acquire", "Replace: /\\ holder = {}", "With: /\\ hodler");
     SpecMutants.Result verdict = run("Acquire.typo", "MutualExclusion");
     assertThat(verdict.killed()).isFalse();
-    assertThat(verdict.finding()).startsWith("TLC could not check it: ").contains("hodler");
+    assertThat(verdict.finding()).startsWith("TLC could not check the mutated text in ")
+        .contains(temp.resolve("work/Acquire.typo/Door.tla") + ": line 17", "hodler").containsOnlyOnce("Door.tla");
+  }
+
+  @Test
+  void an_error_that_the_unmutated_spec_has_too_is_not_blamed_on_the_mutant() {
+    door.replacing("Door.tla", "Cardinality(holder)", "Cardinality(hodler)");
+    assertThat(run("Acquire.free", "MutualExclusion").finding()).startsWith("inconclusive: the unmutated spec")
+        .contains("Door.tla, line ", "hodler");
+  }
+
+  @Test
+  void a_mutant_that_drops_the_only_conjunct_is_killed() {
+    door.replacing("Door.tla", "Acquire(c) ==\n  /\\ holder = {}",
+        "Vacant ==\n  /\\ holder = {}\nAcquire(c) ==\n  /\\ Vacant")
+        .with("mutants/Vacant.free.mutant", "What: w", "In: Vacant", "Drop: holder = {}");
+    assertThat(run("Vacant.free", "MutualExclusion").killed()).isTrue();
   }
 
   @Test
