@@ -11,13 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Maintains {@code definitions.json}, which stores a hash of each TLA+ definition. The hashes are recorded when the
- * user accepts a spec change, so they reveal later edits. They affect only messages and scheduling, never whether a
- * check passes. Stateless.
+ * Maintains {@code definitions.json}, which stores a hash of each TLA+ definition and of each mutant's text. The hashes
+ * are recorded when the user accepts a spec change, so they reveal later edits. They affect only messages and
+ * scheduling, never whether a check passes. Stateless.
  */
 public final class Definitions {
   public static final String FILE = "definitions.json";
   private static final int DIGITS = 6;
+  private static final String MUTANTS = "mutants";
 
   private Definitions() {}
 
@@ -60,11 +61,24 @@ public final class Definitions {
     return changes;
   }
 
-  /** Records the hashes of the current definitions, and returns the file. */
+  /** Returns the mutants whose text is new or differs from the recorded one. */
+  public static List<Manifest.Mutant> edited(List<Manifest.Mutant> mutants, Path specDir) throws IOException {
+    JsonNode accepted = Pins.readObject(specDir.resolve(FILE)).path(MUTANTS);
+    return mutants.stream().filter(each -> !accepted.path(each.name()).asText().equals(hash(each, specDir))).toList();
+  }
+
+  private static String hash(Manifest.Mutant mutant, Path specDir) {
+    return Hash.of(mutant.module(), mutant.in(), mutant.drops().isEmpty() ? mutant.file(specDir) : mutant.drops())
+        .substring(0, DIGITS);
+  }
+
+  /** Records the hashes of the current definitions and mutants, and returns the file. */
   public static Path write(Path specDir) throws IOException {
     ObjectNode all = JsonNodeFactory.instance.objectNode();
     ModuleFiles.in(specDir)
         .forEach(module -> all.set(String.valueOf(module.getFileName()), hashes(ModuleFiles.definitions(module))));
+    ObjectNode mutants = all.putObject(MUTANTS);
+    Manifest.readIgnoringUnlisted(specDir).mutants().forEach(each -> mutants.put(each.name(), hash(each, specDir)));
     return Pins.write(specDir.resolve(FILE), all);
   }
 

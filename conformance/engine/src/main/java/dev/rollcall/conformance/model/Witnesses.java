@@ -4,6 +4,7 @@ import static dev.rollcall.conformance.report.TextLayout.count;
 
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
  * deterministic. Thread-safe.
  */
 public final class Witnesses {
+  private static final String GENERATED = "Never.tla";
   private static final Pattern SUBSCRIPT = Pattern.compile("]_(\\w+|<<[^>]*>>)");
 
   private final Path specDir;
@@ -66,6 +68,15 @@ public final class Witnesses {
     return result(witness, Tlc.check(query(witness).along(TraceState.steps(earlier.states()))));
   }
 
+  /** Returns whether TLC can load the search for a witness. */
+  public boolean loads(Manifest.Witness witness) {
+    try {
+      return Tlc.evaluate(query(witness), any -> true);
+    } catch (SpecErrorException e) {
+      return false;
+    }
+  }
+
   private static Result result(Manifest.Witness witness, CheckResult result) {
     List<String> problems = new ArrayList<>();
     Optional<Trace> trace = Optional.empty();
@@ -78,6 +89,9 @@ public final class Witnesses {
       }
     } else if (result.passed()) {
       problems.add("not reachable: TLC explored all " + count(result.stats().distinct(), "state"));
+    } else if (result.outcome() instanceof Outcome.SpecError error && error.file().equals(Optional.of(GENERATED))) {
+      problems.add("TLC cannot use it as a formula. Define it in " + witness.module() + ".tla, without parameters, or "
+          + "delete its entry in " + Manifest.FILE + "\n" + error.message());
     } else {
       problems.add(ModelCheck.describe(result.outcome()));
     }
@@ -91,7 +105,7 @@ public final class Witnesses {
         : "[][~" + witness.name() + "]_" + variables(witness.module(), config);
     try {
       Path directory = Files.createDirectories(workDir.resolve(witness.name()));
-      Files.writeString(directory.resolve("Never.tla"),
+      Files.writeString(directory.resolve(GENERATED),
           "---- MODULE Never ----\nEXTENDS " + witness.module() + "\nNever == " + never + "\n====\n");
       return ModelCheck.query(specDir, "Never", directory, config.checkingOnly("Never", isState));
     } catch (IOException e) {

@@ -21,6 +21,7 @@ enum CheckOrder {
   NOTHING_EDITED(
       Step.MANIFEST,
       Step.SPECIFICATION,
+      Step.ENTRIES,
       Step.COMMITTED_WITNESSES,
       Step.FIRST_MODEL,
       Step.PROOFS,
@@ -34,7 +35,6 @@ enum CheckOrder {
       Step.WALKS,
       Step.OTHER_STORES,
       Step.COVERAGE,
-      Step.REQUIRED_MUTANTS,
       Step.TESTED_GUARDS,
       Step.SIMULATIONS,
       Step.SIMULATED_ACTIONS,
@@ -51,6 +51,7 @@ enum CheckOrder {
       Step.MANIFEST,
       Step.SPECIFICATION,
       Step.EDITED_MUTANTS,
+      Step.ENTRIES,
       Step.FORBIDDEN_STEPS,
       Step.COMMITTED_TRACES,
       Step.OMITTED_VARIABLES,
@@ -67,7 +68,6 @@ enum CheckOrder {
       Step.WALKS,
       Step.OTHER_STORES,
       Step.COVERAGE,
-      Step.REQUIRED_MUTANTS,
       Step.TESTED_GUARDS,
       Step.SIMULATIONS,
       Step.SIMULATED_ACTIONS,
@@ -82,6 +82,7 @@ enum CheckOrder {
   CODE_EDITED(
       Step.MANIFEST,
       Step.SPECIFICATION,
+      Step.ENTRIES,
       Step.COMMITTED_WITNESSES,
       Step.FIRST_MODEL,
       Step.WITNESSES,
@@ -96,7 +97,6 @@ enum CheckOrder {
       Step.WALKS,
       Step.OTHER_STORES,
       Step.COVERAGE,
-      Step.REQUIRED_MUTANTS,
       Step.TESTED_GUARDS,
       Step.SIMULATED_ACTIONS,
       Step.CLAIMS,
@@ -105,7 +105,7 @@ enum CheckOrder {
 
   /** A named part of a run. Its {@link Activity} says which earlier problems make it pointless. */
   enum Step {
-    /** The manifest has entries of every kind, and lists every committed trace. */
+    /** The manifest has entries of every kind, and lists every committed trace. The claims can be read. */
     MANIFEST,
     /** TLC can load the spec, and the implementation has each of its actions and variables. */
     SPECIFICATION,
@@ -114,6 +114,11 @@ enum CheckOrder {
      * reported as a violation, and not as a mutant that no longer applies.
      */
     EDITED_MUTANTS,
+    /**
+     * Finds all that needs no search: entries that TLC cannot load, a missing trace, an exemption of no action, and a
+     * guard, property or theorem without an entry. A fail-fast run lists them together, and stops.
+     */
+    ENTRIES,
     /**
      * In a fail-fast run, finds a guard that only the spec has. TLC checks the quick models that take an edited action,
      * until one has another state graph. The implementation must refuse the steps that this model forbids. Any other
@@ -152,8 +157,6 @@ enum CheckOrder {
     OTHER_STORES,
     /** Every action, write and refusal was exercised, and every mutant of the implementation was killed. */
     COVERAGE(Activity.COVERAGE),
-    /** Each guard and property that needs a spec mutant has one. */
-    REQUIRED_MUTANTS,
     /** The witnesses and guard traces still test the guards. */
     TESTED_GUARDS(Activity.EVIDENCE),
     /**
@@ -197,7 +200,7 @@ enum CheckOrder {
     if (plan.edits().exist()) {
       return SPEC_EDITED;
     }
-    if (plan.seeksFirstFailure() && jobs.firstUnchecked().isEmpty() && jobs.hasPending(JobStage.EXPLORE)) {
+    if (plan.seeksFirstFailure() && jobs.unchecked().isEmpty() && jobs.hasPending(JobStage.EXPLORE)) {
       return CODE_EDITED;
     }
     return plan.hasCurrentPins() ? NOTHING_EDITED : SPEC_EDITED;

@@ -66,8 +66,7 @@ final class GuardEvidence {
 
   /** Applies the second and the fourth rule, which need only the manifest. */
   void requireMutants() {
-    JobFindings found = jobs.findings();
-    guardsWithoutMutant().forEach(guard -> problems.add(missingSpecMutant(guard, found)));
+    guardsWithoutMutant().forEach(guard -> problems.add(missingSpecMutant(guard)));
     requireMutantsOfProperties();
   }
 
@@ -170,12 +169,11 @@ final class GuardEvidence {
             .anyMatch(mutant -> mutant.name().equals(guard));
   }
 
-  private Problem missingSpecMutant(String guard, JobFindings found) {
-    Optional<Manifest.Model> model = modelThatNeeds(guard, found);
+  private Problem missingSpecMutant(String guard) {
     return Kind.WEAK_SPEC.of(guard, "no property is shown to need the guard " + guard
         + "\nAdd a mutant of that name to \"mutants\" in " + Manifest.FILE + ":\n{\"name\": \"" + guard
-        + "\", \"drops\": \"FORMULA\", " + model.map(GuardEvidence::fieldsOf).orElse("\"module\": ..., \"cfg\": ...")
-        + ", \"violates\": \"PROPERTY\"}");
+        + "\", \"drops\": \"FORMULA\", \"module\": ..., \"cfg\": ..., \"violates\": \"PROPERTY\"}"
+        + "\nTo find a model that needs the guard: " + options.command() + " mutants " + guard + " --in production");
   }
 
   /** A guard's trace comes from its spec mutant. So if that mutant is missing or survives, no witness is demanded. */

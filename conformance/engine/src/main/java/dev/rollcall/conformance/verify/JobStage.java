@@ -3,6 +3,8 @@ package dev.rollcall.conformance.verify;
 /** A group of jobs that share a thread pool and a progress display. */
 enum JobStage {
   CHECK_EDITS("edited definitions"),
+  /** Borrows the jobs whose entries TLC cannot load. */
+  FIND_BROKEN("specification"),
   /** Borrows jobs of {@link #MODEL_CHECK}, until one shows that an edit has changed a state graph. */
   FIND_EDIT("edited definitions"),
   FOLLOW_TRACES("committed traces"),

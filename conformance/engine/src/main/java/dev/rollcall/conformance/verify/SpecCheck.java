@@ -1,9 +1,11 @@
 package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.SpecVariables;
 import dev.rollcall.conformance.tlc.NoStates;
 import dev.rollcall.conformance.tlc.Outcome;
@@ -15,10 +17,13 @@ import dev.rollcall.conformance.tlc.WalkResult;
 import dev.rollcall.conformance.verify.jobs.CacheKeys;
 import dev.rollcall.conformance.verify.jobs.ResultCache;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,11 +44,27 @@ final class SpecCheck {
   }
 
   /**
-   * Has TLC load an entry, and take a single step.
+   * Has TLC load the first entry, and as many others as it takes to parse each edited module that they use.
    *
    * @throws BadSpecException if it cannot
    */
-  void requireReadable(Manifest.Configured entry) throws IOException {
+  void requireReadable(List<Manifest.Configured> entries) throws IOException {
+    Set<Path> edited =
+        plan.edits().changes().stream().map(Change::module).collect(Collectors.toCollection(HashSet::new));
+    Set<String> roots = new HashSet<>();
+    for (Manifest.Configured entry : entries) {
+      boolean isFirst = roots.isEmpty();
+      if ((isFirst || !edited.isEmpty()) && roots.add(entry.module())) {
+        boolean usesEdited = edited.removeAll(ModuleFiles.of(options.specDir(), entry.module()));
+        if (isFirst || usesEdited) {
+          requireReadable(entry);
+        }
+      }
+    }
+  }
+
+  /** Has TLC load an entry, and take a single step. */
+  private void requireReadable(Manifest.Configured entry) throws IOException {
     TlcMessages messages = new TlcMessages();
     TlcRun run = entry.runIn(options.specDir()).withMessages(messages);
     WalkResult walk = Tlc.walk(run, new WalkOptions(options.seed(), 1, 1));

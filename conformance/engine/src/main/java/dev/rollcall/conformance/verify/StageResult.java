@@ -30,7 +30,7 @@ public record StageResult(String stage, String evidence, Set<String> properties)
   static StageResult of(JobStage stage, JobFindings found) {
     List<JobFindings.Explored> explored = found.explorations();
     return switch (stage) {
-      case CHECK_EDITS, FIND_EDIT, FOLLOW_TRACES, FIRST_MODEL ->
+      case CHECK_EDITS, FIND_BROKEN, FIND_EDIT, FOLLOW_TRACES, FIRST_MODEL ->
           throw new IllegalArgumentException("these jobs are not reported as a stage");
       case PROVE -> {
         List<JobFindings.Proof> run = found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).toList();

@@ -187,7 +187,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void even_a_fail_fast_run_lists_all_missing_evidence() throws Exception {
+  void a_fail_fast_run_lists_all_missing_evidence_that_needs_no_search_and_another_run_lists_all() throws Exception {
     door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]")
         .replacing("Door.tla", "\\* Situations", "THEOREM Spec => []Init\n\\* Situations")
         .replacing("models.json", "\"models\":", "\"theoremsNeedEvidence\": true, \"models\":")
@@ -196,6 +196,8 @@ class ChangeTest extends DoorVerification {
     unmatched = List.of("Acquire.limit", "Acquire.same");
     Implementation code = new Implementation(Door.factory(), List.of(NO_LIMIT, mutant("Acquire.same")));
     assertThat(refused(code, true).text()).startsWith("Evidence is missing:\n")
+        .contains("need the guard Acquire.limit", "need the guard Acquire.same", "THEOREM").doesNotContain("conforms");
+    assertThat(refused(code, false).text()).startsWith("Evidence is missing:\n").containsOnlyOnce("THEOREM")
         .contains("spec mutant Acquire.free", "Acquire.same was not killed", "need the guard Acquire.limit",
             "need the guard Acquire.same", "THEOREM", "conforms in Small.")
         .containsOnlyOnce("Add a mutant");

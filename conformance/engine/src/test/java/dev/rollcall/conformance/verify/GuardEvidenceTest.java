@@ -199,13 +199,13 @@ class GuardEvidenceTest extends DoorVerification {
 
   @Test
   @Tag("slow")
-  void a_guard_without_a_spec_mutant_is_asked_for_a_mutant_in_a_fitting_model_and_not_for_a_witness() throws Exception {
+  void a_guard_without_a_spec_mutant_is_asked_for_a_mutant_and_not_for_a_witness() throws Exception {
     keepOneSpecMutant();
     editAcquire();
     unmatched = List.of("Acquire.limit");
 
     assertOnlyProblem(verification(CODE).accept(), "need the guard Acquire.limit",
-        "\"module\": \"Door\", \"cfg\": \"Small.cfg\"");
+        "rollcall mutants Acquire.limit --in production");
   }
 
   @Test

@@ -159,7 +159,8 @@ class MergeTest extends DoorVerification {
     keepBothSides("Door.tla");
     keepBothSides("models.json");
     assertThatThrownBy(verification()::run).hasMessageContaining("conflict markers in 5 files");
-    assertAcceptKeepsBothSides();
+    assertThat(assertAcceptKeepsBothSides().replace(temp + "/", ""))
+        .endsWith("which still need git add:\n  door/Small.cfg\n  " + String.join("\n  ", GENERATED));
   }
 
   @ParameterizedTest
@@ -173,12 +174,14 @@ class MergeTest extends DoorVerification {
     assertAcceptKeepsBothSides();
   }
 
-  private void assertAcceptKeepsBothSides() throws Exception {
+  /** Returns the answer of the accepting run. */
+  private String assertAcceptKeepsBothSides() throws Exception {
     Verdict accepted = verification().accept();
     assertThat(accepted.problems()).isEmpty();
     assertThat(accepted.answer().text()).contains(Pins.FILE).doesNotContain("dropped");
     assertThat(door.file("claims.json")).content().contains("ZLimitOfOurs", "ZLimitOfTheirs");
     assertThat(verification().run().problems()).isEmpty();
+    return accepted.answer().text();
   }
 
   @Test

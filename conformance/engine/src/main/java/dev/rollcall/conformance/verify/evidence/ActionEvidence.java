@@ -71,10 +71,7 @@ public final class ActionEvidence {
     this.found = found;
   }
 
-  /**
-   * Reports the evidence that no model of any set provides. Also reports exemptions that are stale or have an unknown
-   * name.
-   */
+  /** Reports the evidence that no model of any set provides. Also reports exemptions that are stale. */
   public List<Problem> missingInModels() {
     return ofModels().flatMap(each -> missing(each.requirement, each.isChecked,
         action -> largerSet(each, action).isPresent()).stream()).toList();
@@ -86,6 +83,13 @@ public final class ActionEvidence {
    */
   public List<Problem> missingInSimulation(Set<String> taken) {
     return missing(Requirement.MEMBERS, taken::contains, action -> false);
+  }
+
+  /** Reports the exemptions that name no protocol action. This needs no results. */
+  public List<Problem> unknownExemptions() {
+    return Problem.Kind.WEAK_SPEC.of(system, Stream.of(Requirement.values())
+        .map(each -> new Exemptions(manifest, system, each.evidence))
+        .flatMap(exemptions -> exemptions.invalid(actions::contains, any -> false).stream()).toList());
   }
 
   public Stream<Deferred> deferred() {
@@ -120,7 +124,8 @@ public final class ActionEvidence {
             + "\n" + required.remedy + " in " + Manifest.FILE + ".\n" + exemptions.advice(action)));
       }
     }
-    problems.addAll(Problem.Kind.WEAK_SPEC.of(system, exemptions.invalid(actions::contains, isChecked)));
+    problems.addAll(
+        Problem.Kind.WEAK_SPEC.of(system, exemptions.invalid(any -> true, isChecked.and(actions::contains))));
     return problems;
   }
 

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 /**
  * Collects the problems of a run, and is the only class that decides which checks still run after a problem.
  *
- * <p>A fail-fast run stops once the root cause is found. Missing evidence and outdated generated files do not stop the
- * run, so that it reports all of them. After a failed proof, the run continues until TLC has searched for a
- * counterexample. Thread-safe.
+ * <p>A fail-fast run stops once the root cause is found. Outdated generated files, and missing evidence that only a
+ * search can find, do not stop the run, so that it reports all of them. After a failed proof, the run continues until
+ * TLC has searched for a counterexample. Thread-safe.
  */
 public final class Problems {
   /** The kinds of work that an earlier problem may cause to be skipped, even though the run continues. */
@@ -65,10 +65,13 @@ public final class Problems {
     return expectsOutdatedFiles && problem.kind() == Kind.OUTDATED;
   }
 
-  /** Adds a check's problems, unless the run is stopping: the failures of cancelled checks are meaningless. */
+  /**
+   * Adds a check's problems, unless the run is stopping: the failures of cancelled checks are meaningless. A problem
+   * that was found ahead of its stage is added only once.
+   */
   public synchronized void add(Collection<Problem> found) {
     if (!shouldStop()) {
-      found.forEach(this::report);
+      found.stream().filter(problem -> !all.contains(problem)).forEach(this::report);
     }
   }
 
@@ -106,9 +109,9 @@ public final class Problems {
     report(problem);
   }
 
-  /** Ends a fail-fast run if it has any problem, including missing evidence, which normally does not stop it. */
+  /** Ends a fail-fast run if it has any failure, including missing evidence, which normally does not stop it. */
   public synchronized void stopIfFailFast() {
-    isCutShort = failFast && !all.isEmpty();
+    isCutShort = failFast && hasAnyUpTo(Kind.UNTESTED);
   }
 
   public synchronized void modelsChecked() {

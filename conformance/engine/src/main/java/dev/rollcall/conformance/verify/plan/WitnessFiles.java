@@ -79,7 +79,7 @@ public final class WitnessFiles {
     if (found.trace().isEmpty()) {
       return Optional.empty();
     } else if (!Files.isRegularFile(file)) {
-      return Optional.of(file + " is missing; write it with " + command + " and commit it");
+      return Optional.of(describeMissing(file, command));
     } else if (!records(TextFile.lines(file), found.witness(), found.trace().get())) {
       return Optional.of(file + " is not what TLC finds now. If the spec was meant to change, write it again with "
           + command + ", look at the difference and commit it");
@@ -120,10 +120,16 @@ public final class WitnessFiles {
     }
   }
 
+  /** @param command the command that regenerates the witness traces */
+  public static String describeMissing(Path file, String command) {
+    return file + " is missing; write it with " + command + " and commit it";
+  }
+
   public static String describeStray(Path stray) {
     return isGenerated(stray)
         ? stray + " belongs to no witness of the manifest. List it in " + Manifest.FILE
-            + ", from which a merge may have dropped it, or keep the file in another directory"
+            + ", from which a merge may have dropped it, or keep the file in another directory. If you removed its "
+            + "witness, delete it"
         : stray + " belongs to no witness: it was not generated for one of its name, so it is never replaced. Keep "
             + "the file in another directory, or delete it";
   }
