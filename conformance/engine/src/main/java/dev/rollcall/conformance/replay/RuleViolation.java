@@ -18,6 +18,11 @@ public final class RuleViolation extends AssertionError {
     this.explanation = explanation;
   }
 
+  /** Returns a violation of the same rule, with this text appended to its explanation. */
+  public RuleViolation appending(String more) {
+    return new RuleViolation(rule, explanation + more);
+  }
+
   InvariantViolation violation() {
     return new InvariantViolation(rule, explanation);
   }

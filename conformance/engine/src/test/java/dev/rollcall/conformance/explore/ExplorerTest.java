@@ -114,6 +114,13 @@ class ExplorerTest {
   }
 
   @Test
+  void an_exception_is_blamed_on_an_unknown_outcome_only_if_it_needs_one() {
+    assertThat(report(divergence(Flaw.THROWS_IN_DOUBT))).contains("Injected failure: UNKNOWN_");
+    assertThat(report(divergence(Flaw.THROWS))).doesNotContain("Injected failure")
+        .contains("This happens in Acquire(c = c2), if it follows Acquire(c = c1).");
+  }
+
+  @Test
   void a_report_distinguishes_a_performed_disabled_step_from_a_refused_enabled_step() {
     assertThat(report(divergence(Flaw.NO_FREE)))
         .contains("in state 1, trying Acquire(c = ", "the implementation did what the spec forbids",

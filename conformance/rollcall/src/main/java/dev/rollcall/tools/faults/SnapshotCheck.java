@@ -1,9 +1,11 @@
 package dev.rollcall.tools.faults;
 
 import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.ExplorableSystem.FaultedStep;
 import dev.rollcall.conformance.replay.Difference;
 import dev.rollcall.conformance.replay.RuleViolation;
 import dev.rollcall.conformance.replay.StepResult;
+import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.tools.harness.ProcessDriver;
 import dev.rollcall.tools.harness.Speculation;
@@ -22,6 +24,10 @@ public final class SnapshotCheck {
 
   private final ExplorableSystem system;
   private final ProcessDriver driver;
+
+  /** The latest step that could read an outdated snapshot, and the state before it. */
+  private Supplier<StepResult> latest;
+  private Object beforeLatest;
 
   /** @param rest the state besides the variables */
   private record End(StepResult result, Map<String, Value> variables, Object rest) {}
@@ -50,12 +56,44 @@ public final class SnapshotCheck {
     }
     End onCurrent = endOf(result);
     system.restore(before);
-    End onOutdated = endOf(speculation.granting(step));
+    beforeLatest = before;
+    latest = () -> speculation.granting(step);
+    End onOutdated = endOf(latest.get());
     if (!onOutdated.equals(onCurrent)) {
       throw new RuleViolation(NAME, action + " ends differently on an outdated snapshot (current -> outdated): "
           + String.join("; ", differences(onCurrent, onOutdated)));
     }
     return onOutdated.result;
+  }
+
+  /** Runs a step with an injected failure, after which it may read an outdated snapshot. */
+  public FaultedStep runFaulted(Supplier<FaultedStep> step) {
+    beforeLatest = system.snapshot();
+    latest = () -> step.get().result();
+    return step.get();
+  }
+
+  /**
+   * Returns the keys whose outdated values made a difference to the latest step. It repeats the step without and with
+   * them, so it is meant for the report of a failure.
+   */
+  public List<String> harmfulReads() {
+    List<String> keys = driver.cluster().shared().outdatedReads().keys();
+    if (keys.isEmpty() || latest == null) {
+      return keys;
+    }
+    Object onCurrent = driver.speculation().declining(this::repeatLatest);
+    return repeatLatest().equals(onCurrent) ? List.of() : keys;
+  }
+
+  /** Returns all that a check can see of the step's end, as a value. */
+  private Object repeatLatest() {
+    system.restore(beforeLatest);
+    try {
+      return List.of(endOf(latest.get()), system.violatedInvariants().stream().map(InvariantViolation::name).toList());
+    } catch (RuntimeException | AssertionError e) {
+      return e.toString();
+    }
   }
 
   /** A refusal changes nothing, so it can be compared without the cost of a projection. */

@@ -3,8 +3,10 @@ package dev.rollcall.tools.faults;
 import dev.rollcall.Refusal;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.OtherPaths;
+import dev.rollcall.conformance.explore.StoreFault;
 import dev.rollcall.conformance.explore.StoreFault.FaultCounts;
 import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.RuleViolation;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import dev.rollcall.protocol.Protocol;
@@ -45,11 +47,13 @@ public final class StepPaths implements OtherPaths, DelayedStore.Timer {
       List.of(Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED, Fault.CONFLICT);
   /**
    * The failure sequences. Each begins with a failed commit. Then comes nothing, another failed commit, or an outage at
-   * each store call in turn.
+   * each store call in turn. Single failures come first, so that a pair is blamed only if both are needed.
    */
-  private static final List<FaultScript> SCRIPTS = OF_COMMITS.stream().flatMap(first -> Stream.<FaultScript>concat(
-      Stream.of(next -> next == 0 ? first : Fault.unavailableAt((int) next - 1), FaultScript.inOrder(first)),
-      OF_COMMITS.stream().map(second -> FaultScript.inOrder(first, second)))).toList();
+  private static final List<FaultScript> SCRIPTS = Stream.concat(OF_COMMITS.stream().map(FaultScript::inOrder),
+      OF_COMMITS.stream().flatMap(first -> Stream.<FaultScript>concat(
+          Stream.of(next -> next == 0 ? first : Fault.unavailableAt((int) next - 1)),
+          OF_COMMITS.stream().map(second -> FaultScript.inOrder(first, second)))))
+      .toList();
 
   private final ExplorableSystem system;
   private final ProcessDriver driver;
@@ -59,6 +63,16 @@ public final class StepPaths implements OtherPaths, DelayedStore.Timer {
   private int roundTrips;
 
   private record End(StepResult result, Object state) {}
+
+  private record Run(End end, List<StoreFault> struck, boolean hasReadOutdated) {
+    /**
+     * @param once the end without failures
+     * @param allowed the ends that a failure may cause
+     */
+    boolean isWrong(End once, List<End> allowed) {
+      return !end.equals(once) && (struck.isEmpty() || !allowed.contains(end));
+    }
+  }
 
   /**
    * @param localState returns the complete local state of a process, as a value
@@ -92,20 +106,33 @@ public final class StepPaths implements OtherPaths, DelayedStore.Timer {
         run(step, from, new FailingStore(shared, FailingStore.NEVER, FaultScript.always(Fault.UNAVAILABLE)), false));
     for (boolean isSlow : List.of(false, true)) {
       for (FaultScript script : SCRIPTS) {
-        // The first transaction is never stale: it could then miss the process's own heartbeat, which no real store
-        // allows.
-        FailingStore store = new FailingStore(shared, isSlow ? 1 : FailingStore.NEVER, script);
-        End end = run(step, from, store, isSlow);
-        store.struck().forEach(fault -> counts.count(step.action(), fault.kind()));
-        if (!end.equals(once) && (store.struck().isEmpty() || !allowed.contains(end))) {
-          String effect = end.state.equals(before) ? "no" : end.state.equals(once.state) ? "its" : "a wrong";
-          String read = shared.outdatedReads().hasOccurred() ? ", after an outdated read" : "";
-          return Optional.of(new InvariantViolation(ONCE, step.step() + " ends as " + end.result + " with " + effect
-              + " effect" + (isSlow ? ", with empty commits" : "") + read + "; injected: " + store.struck()));
+        Run run = run(step, from, script, isSlow, isSlow);
+        run.struck.forEach(fault -> counts.count(step.action(), fault.kind()));
+        if (run.isWrong(once, allowed)) {
+          // Blame the failures and the outdated snapshot only if the step is right without them.
+          Run blamed = Stream.of(FaultScript.inOrder(), script)
+              .flatMap(faults -> Stream.of(false, isSlow).map(isStale -> run(step, from, faults, isSlow, isStale)))
+              .filter(each -> each.isWrong(once, allowed)).findFirst().orElse(run);
+          String effect = blamed.end.state.equals(before) ? "no"
+              : blamed.end.state.equals(once.state) ? "its" : "a wrong";
+          return Optional.of(new InvariantViolation(ONCE, step.step() + " ends as " + blamed.end.result + " with "
+              + effect + " effect" + (isSlow ? ", with empty commits" : "")
+              + (blamed.hasReadOutdated ? ", after an outdated read" : "") + "; injected: " + blamed.struck));
         }
       }
     }
     return Optional.empty();
+  }
+
+  private Run run(ActionInstance step, Object from, FaultScript script, boolean isSlow, boolean isStale) {
+    // The first transaction is never stale: it could then miss the process's own heartbeat, which no real store allows.
+    FailingStore store = new FailingStore(cluster.shared(), isStale ? 1 : FailingStore.NEVER, script);
+    try {
+      End end = run(step, from, store, isSlow);
+      return new Run(end, store.struck(), cluster.shared().outdatedReads().hasOccurred());
+    } catch (RuleViolation e) {
+      throw e.appending("; injected: " + store.struck());
+    }
   }
 
   private End run(ActionInstance step, Object from, Store store, boolean isSlow) {

@@ -27,6 +27,7 @@ public final class Speculation {
   private final SharedStore shared;
   private boolean samples;
   private boolean isGranted;
+  private boolean isDeclined;
   private Watch next = Watch.NOTHING;
   private boolean wouldDiffer;
 
@@ -47,7 +48,9 @@ public final class Speculation {
 
   /** @param isUnderFault whether the step has an injected failure. It is not repeated, so a sample is granted at once */
   Optional<Transaction> begin(int process, boolean isUnderFault, Duration timeout) {
-    if (isGranted || !shared.isEmbedded() || (isUnderFault && cluster.isInSample(process))) {
+    if (isDeclined) {
+      return Optional.empty();
+    } else if (isGranted || !shared.isEmbedded() || (isUnderFault && cluster.isInSample(process))) {
       return shared.beginSpeculative(timeout);
     } else if (!isUnderFault) {
       next = samples && !cluster.isInSample(process) ? Watch.SNAPSHOT_READS : Watch.ALL_READS;
@@ -116,6 +119,16 @@ public final class Speculation {
       return step.get();
     } finally {
       isGranted = false;
+    }
+  }
+
+  /** Runs a step whose requests are all declined, even under an injected failure. */
+  public <T> T declining(Supplier<T> step) {
+    isDeclined = true;
+    try {
+      return step.get();
+    } finally {
+      isDeclined = false;
     }
   }
 }

@@ -168,8 +168,8 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
   @Override
   public Optional<FaultedStep> performUnder(
       StoreFault fault, String action, Map<String, Value> params, Runnable meanwhile) {
-    return isEnvironmentAction(action)
-        ? Optional.empty() : Optional.of(driver.withFault(fault, meanwhile, () -> perform(action, params)));
+    return isEnvironmentAction(action) ? Optional.empty() : Optional.of(
+        snapshotCheck.runFaulted(() -> driver.withFault(fault, meanwhile, () -> perform(action, params))));
   }
 
   /**
@@ -205,7 +205,7 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
 
   @Override
   public List<String> outdatedReads() {
-    return cluster.shared().outdatedReads().keys();
+    return snapshotCheck.harmfulReads();
   }
 
   @Override

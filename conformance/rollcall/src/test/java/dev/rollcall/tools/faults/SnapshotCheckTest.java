@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.NodeId;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.InstrumentedSystem;
+import dev.rollcall.conformance.explore.StoreFault;
 import dev.rollcall.conformance.replay.RuleViolation;
 import dev.rollcall.conformance.replay.StepCheck.Transactional;
 import dev.rollcall.conformance.replay.StepResult;
@@ -20,9 +21,11 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.tools.harness.InterceptedStore;
+import dev.rollcall.tools.membership.ClusterAdapter;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.membership.TwoNodes;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,13 +50,42 @@ class SnapshotCheckTest {
     return system;
   }
 
+  private static List<String> readOutdated(ExplorableSystem system) {
+    return ((ClusterAdapter) system).driver().cluster().shared().outdatedReads().keys();
+  }
+
+  @Test
+  void an_outdated_read_that_makes_no_difference_is_not_reported() {
+    try (ExplorableSystem system = afterResignation(new MembershipFactory())) {
+      system.perform("SendHeartbeat", N2);
+      assertThat(readOutdated(system)).isNotEmpty();
+      assertThat(((Transactional) system).outdatedReads()).isEmpty();
+    }
+  }
+
+  @Test
+  void an_outdated_read_that_makes_no_difference_during_an_unknown_outcome_is_not_reported() {
+    int outdated = 0;
+    try (ExplorableSystem system = afterResignation(new MembershipFactory())) {
+      // Under a failure, only a sample of the states offers the outdated snapshot. Each round leads to a new state.
+      for (int round = 0; round < 200; round++) {
+        List.of("NodeLeave", "NodeLeaveComplete", "NodeJoin").forEach(action -> system.perform(action, N2));
+        system.performUnder(StoreFault.UNKNOWN_NOT_COMMITTED, "SendHeartbeat", N1,
+            () -> system.perform("NodeJoin", N2));
+        outdated += readOutdated(system).size();
+        assertThat(((Transactional) system).outdatedReads()).isEmpty();
+      }
+    }
+    assertThat(outdated).isPositive();
+  }
+
   @Test
   void a_step_that_could_commit_on_an_outdated_snapshot_reads_it_also_in_states_outside_the_sample() {
     try (ExplorableSystem system = afterResignation(new MembershipFactory())) {
       ((InstrumentedSystem) system).sampleOwnChecks();
       for (int round = 0; round < 3; round++) {
         assertThat(system.perform("SendHeartbeat", N2)).isEqualTo(StepResult.performed());
-        assertThat(((Transactional) system).outdatedReads()).containsExactly("cluster/replay/primary");
+        assertThat(readOutdated(system)).containsExactly("cluster/replay/primary");
 
         system.perform("NodeJoinComplete", N2);
         system.perform("NodeLeaveComplete", N1);
@@ -120,6 +152,7 @@ class SnapshotCheckTest {
       assertThatThrownBy(() -> system.perform("SendHeartbeat", N2)).isInstanceOf(RuleViolation.class)
           .hasMessageStartingWith(SnapshotCheck.NAME + ": SendHeartbeat ends differently on an outdated snapshot")
           .hasMessageContaining(isWrongIfVacant ? "Left -> Leaving" : "Leaving -> Left");
+      assertThat(((Transactional) system).outdatedReads()).contains("cluster/replay/primary");
     }
   }
 }

@@ -2,18 +2,22 @@ package dev.rollcall.tools.faults;
 
 import static dev.rollcall.tools.mutants.MutantFactory.withStoreWrapper;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.NodeId;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.InstrumentedSystem;
 import dev.rollcall.conformance.explore.StoreFault;
 import dev.rollcall.conformance.explore.StoreFault.FaultCounts;
 import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.RuleViolation;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.protocol.Attempt;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.Settlement;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.ReadSet;
@@ -82,7 +86,8 @@ class StepPathsTest {
       CommitOutcome outcome = transaction.tryCommit();
       return outcome instanceof CommitOutcome.Unknown ? CommitOutcome.Conflict.INSTANCE : outcome;
     }));
-    assertThat(violated(flawed, "NodeLeave")).startsWith(StepPaths.ONCE).contains("[UNKNOWN_COMMITTED");
+    assertThatThrownBy(() -> violated(flawed, "NodeLeave")).isInstanceOf(RuleViolation.class)
+        .hasMessageEndingWith("; injected: [UNKNOWN_COMMITTED]");
   }
 
   @Test
@@ -104,6 +109,19 @@ class StepPathsTest {
     });
     assertThat(violated(flawed, "NodeLeave")).startsWith(StepPaths.ONCE)
         .contains("with empty commits, after an outdated read");
+  }
+
+  @Test
+  void a_bug_in_the_use_of_empty_commits_is_not_blamed_on_a_second_failure_or_an_outdated_read() {
+    // Only an empty commit declares a write conflict.
+    ExplorableSystem.Factory flawed = withSpeculative(begun -> new ForwardingTransaction(begun) {
+      @Override
+      public void addWriteConflict(Bytes key) {
+        super.addWriteConflict(key);
+        clear(new Keys("replay").heartbeat(NodeId.of("n1")));
+      }
+    });
+    assertThat(violated(flawed, "NodeLeave")).endsWith("effect, with empty commits; injected: [UNKNOWN_COMMITTED]");
   }
 
   @Test

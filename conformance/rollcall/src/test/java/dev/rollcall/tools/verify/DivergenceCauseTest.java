@@ -33,6 +33,25 @@ class DivergenceCauseTest {
   }
 
   @Test
+  void a_step_that_also_diverges_on_current_data_is_not_blamed_on_an_outdated_read() throws IOException {
+    // This specification ignores the settings of a dead process, which the implementation compares.
+    Path spec = TinyModel.write(temp.resolve("tla"));
+    replace(spec.resolve("ClusterMembership.tla"), "NodeOf(q) = n /\\ SettingsOf(q)", "SettingsOf(q)");
+    replace(spec.resolve("models.json"), "MCClusterMembership", "MCSettings");
+    replace(spec.resolve("Tiny.cfg"), "Faults = {}", "Faults = {\"crash\"} Odd = {n2} SettingsOf <- OddSettings");
+    replace(spec.resolve("Tiny.cfg"), "SYMMETRY Symmetry", "");
+
+    assertThat(failure(spec, "explore", "Tiny", "--workers", "1"))
+        .contains("at step 3, NodeJoin(p = n2): the spec takes this step", "OTHER_SETTINGS")
+        .doesNotContainIgnoringCase("outdated read");
+  }
+
+  private static void replace(Path file, String old, String text) throws IOException {
+    assertThat(Files.readString(file)).contains(old);
+    Files.writeString(file, Files.readString(file).replace(old, text));
+  }
+
+  @Test
   void the_replay_of_a_saved_divergence_repeats_its_cause() throws IOException {
     Path spec = TinyModel.write(temp.resolve("tla"));
     Path module = spec.resolve("ClusterMembership.tla");

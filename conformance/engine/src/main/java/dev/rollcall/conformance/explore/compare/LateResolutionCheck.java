@@ -117,11 +117,26 @@ public final class LateResolutionCheck {
       }
       return Optional.empty();
     } catch (RuntimeException | Error e) {
-      if (others.size() > 1) {
-        alone.clear();
-        alone.addAll(others);
+      Optional<Mismatch> crash =
+          StepCheck.crashed(e).map(mismatch -> check.withContext(mismatch.withNote(describe(fault, latest))));
+      if (others.size() == 1) {
+        return serialCrash(fault, step, others.get(0)).or(() -> crash);
       }
-      return StepCheck.crashed(e).map(mismatch -> check.withContext(mismatch.withNote(describe(fault, latest))));
+      alone.clear();
+      alone.addAll(others);
+      return crash;
+    }
+  }
+
+  /** Returns the exception that the two steps throw without the failure, which is then not its cause. */
+  private Optional<Mismatch> serialCrash(StoreFault fault, int step, int other) {
+    try {
+      serialResult(fault, step, other);
+      return Optional.empty();
+    } catch (RuntimeException | Error e) {
+      List<Integer> order = fault.equals(StoreFault.UNKNOWN_COMMITTED) ? List.of(step, other) : List.of(other, step);
+      return StepCheck.crashed(e).map(mismatch -> check.withContext(mismatch.withNote("This happens in "
+          + instance(order.get(1)).step() + ", if it follows " + instance(order.get(0)).step() + ".")));
     }
   }
 
