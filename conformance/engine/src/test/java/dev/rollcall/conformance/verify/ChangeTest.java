@@ -114,6 +114,13 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
+  void a_divergence_names_the_changed_constant_and_no_edit_that_it_does_not_depend_on() throws Exception {
+    door.replacing("Small.cfg", "MaxUses = 2", "MaxUses = 3").replacing("Door.tla", "(holder) <= 1", "(holder) < 2");
+    assertThat(refused(CORRECT, true).text()).startsWith("The implementation differs")
+        .contains("\nChanged definitions: MaxUses (2 -> 3)\n");
+  }
+
+  @Test
   void a_trace_shows_its_initial_state_only_if_there_are_several() throws Exception {
     door.replacing("Door.tla", "uses[c] < MaxUses", "uses[c] <= MaxUses");
     assertThat(refused(CORRECT, true).text()).doesNotContain("0  Init");

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Summarizes a run's problems by describing their root cause, briefly enough to fit on a screen. Not thread-safe. */
@@ -116,7 +117,7 @@ public final class Answers {
       head.addAll(wrapped(verdict + headline(trace.get(), text.get(0))));
       DivergenceCause atFault = DivergenceCause.ofSaved(trace.get(), modelOf(trace.get()));
       body = steps(trace.get(), variablesAtFault(trace.get(), atFault.guards()));
-      head.addAll(changedDefinitions());
+      head.addAll(suspectEdits(entryOf(trace.get()), trace));
       if (kind == Kind.VIOLATED) {
         ending = trace.get().header().notes().getOrDefault(Counterexamples.ENDING, "").indent(7).lines().toList();
       }
@@ -126,7 +127,8 @@ public final class Answers {
     } else {
       head.addAll(wrapped(verdict + text.get(0)));
       // After an edit during the run, the files no longer have the text in which the changes were found.
-      tail.addAll(kind == Kind.INCONSISTENT ? List.of() : changedDefinitions());
+      tail.addAll(kind == Kind.INCONSISTENT ? List.of()
+          : suspectEdits(manifest.entry(cause.subject()), Optional.empty()));
     }
     String subject = cause.subject();
     List<Problem> failures = problems.stream().filter(problem -> problem.kind() != Kind.OUTDATED).toList();
@@ -194,7 +196,7 @@ public final class Answers {
    * Items are grouped by the first line of their remedy. Further lines, such as manifest entries to paste, are shown
    * once per group.
    */
-  private List<String> missingEvidence(List<Problem> problems, JobFindings found) {
+  private List<String> missingEvidence(List<Problem> problems, JobFindings found) throws IOException {
     Map<List<String>, List<List<String>>> byRemedy = new LinkedHashMap<>();
     for (Problem problem : problems) {
       if (problem.kind().isMissingEvidence()) {
@@ -209,7 +211,7 @@ public final class Answers {
           .flatMap(line -> TextLayout.wrap(line, WIDTH - INDENT.length()).stream())
           .forEach(line -> lines.add(INDENT + line));
     }
-    lines.addAll(changedDefinitions());
+    lines.addAll(suspectEdits(Optional.empty(), Optional.empty()));
     lines.addAll(conformance(found));
     return lines;
   }
@@ -221,25 +223,42 @@ public final class Answers {
     return models.isEmpty() ? List.of() : wrapped("The implementation conforms in " + joinFirst(models) + ".");
   }
 
-  /** Lists the edited definitions. Omits their source locations if there are many. */
-  private List<String> changedDefinitions() {
-    List<String> lines = new ArrayList<>();
-    if (!decisions.isEmpty()) {
-      lines.addAll(wrapped("Changed definitions: " + decisions.stream()
-          .map(decisions.size() <= MAX_NAMES ? Change::text : Change::name).collect(Collectors.joining(", "))));
+  /** Lists the edits that can have caused a failure: all of them, unless the failing entry is known. */
+  private List<String> suspectEdits(Optional<Manifest.Configured> entry, Optional<Trace> trace) throws IOException {
+    if (entry.isEmpty()) {
+      return changedDefinitions(Claims.changedConstants(specDir, selected.entries().toList()), any -> true);
     }
-    if (!adaptations.isEmpty()) {
-      lines.add(cut("Changed only in UNCHANGED: "
-          + TextLayout.joinFirst(adaptations.stream().map(Change::name).toList(), 3)));
+    // A witness or a mutant records no constants, but may have the configuration of a model.
+    List<Manifest.Configured> alike = manifest.entries().filter(each -> each.cfg().equals(entry.get().cfg())).toList();
+    SuspectEdits suspects = new SuspectEdits(specDir, manifest, entry.get());
+    return changedDefinitions(Claims.changedConstants(specDir, alike),
+        trace.map(suspects::ofTrace).orElseGet(suspects::ofEntry));
+  }
+
+  /** Lists changed constants and edited definitions. Omits the source locations if there are many. */
+  private List<String> changedDefinitions(List<String> constants, Predicate<Change> isListed) {
+    List<Change> listed = decisions.stream().filter(isListed).toList();
+    List<String> names = new ArrayList<>(constants);
+    listed.forEach(change -> names.add(listed.size() <= MAX_NAMES ? change.text() : change.name()));
+    List<String> lines = new ArrayList<>();
+    if (!names.isEmpty()) {
+      lines.addAll(wrapped("Changed definitions: " + String.join(", ", names)));
+    }
+    List<String> adapted = adaptations.stream().filter(isListed).map(Change::name).toList();
+    if (!adapted.isEmpty()) {
+      lines.add(cut("Changed only in UNCHANGED: " + TextLayout.joinFirst(adapted, 3)));
     }
     return lines;
   }
 
-  private Optional<TlcRun> modelOf(Trace trace) {
+  private Optional<Manifest.Configured> entryOf(Trace trace) {
     String name = trace.header().model();
     return manifest.entry(name)
-        .or(() -> manifest.entries().filter(entry -> TraceRegression.traceName(entry).equals(name)).findFirst())
-        .map(entry -> entry.runIn(specDir));
+        .or(() -> manifest.entries().filter(entry -> TraceRegression.traceName(entry).equals(name)).findFirst());
+  }
+
+  private Optional<TlcRun> modelOf(Trace trace) {
+    return entryOf(trace).map(entry -> entry.runIn(specDir));
   }
 
   private Set<String> variablesAtFault(Trace trace, List<FalseConjunct> guards) {
@@ -296,7 +315,8 @@ public final class Answers {
     List<String> names = outdated.stream().map(Problem::subject).distinct()
         .filter(subject -> !subject.equals(MissedWitnesses.SUBJECT)).toList();
     List<String> lines = changedClaims(outdated);
-    lines.addAll(changedDefinitions());
+    // The changed claims already name the constants.
+    lines.addAll(changedDefinitions(List.of(), any -> true));
     Map<String, long[]> actions = new TreeMap<>();
     long[] states = new long[2];
     long[] transitions = new long[2];
