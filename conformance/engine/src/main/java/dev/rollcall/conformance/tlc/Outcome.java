@@ -41,7 +41,8 @@ public sealed interface Outcome {
 
   /**
    * The spec cannot be checked: it does not parse, a module or a constant is missing, the
-   * configuration is wrong, or an expression cannot be evaluated in a state.
+   * configuration is wrong, an expression cannot be evaluated in a state, or TLC would pass it without checking all
+   * that the configuration names.
    *
    * @param file name of the file at fault, where known
    * @param line 1-based, 0 where unknown

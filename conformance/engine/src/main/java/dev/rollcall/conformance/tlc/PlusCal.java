@@ -1,13 +1,14 @@
 package dev.rollcall.conformance.tlc;
 
 import dev.rollcall.conformance.trace.TextFile;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Internal: recognizes a module whose PlusCal algorithm has no translation, and says how to translate it. */
+/** Internal: recognizes a PlusCal algorithm and a missing translation, and says how to translate a module. */
 public final class PlusCal {
   /** Includes the token after the name, so that a comment that merely mentions the keyword does not match. */
   private static final Pattern ALGORITHM = Pattern.compile("--(fair\\s+)?algorithm\\s+\\w+\\s*"
@@ -31,15 +32,27 @@ public final class PlusCal {
     if (!algorithm.find() || NEXT.matcher(ModuleOutline.of(text).significantText()).find()) {
       return Optional.empty();
     }
-    // Without -nocfg, the translator would edit the configuration.
     return Optional.of("The PlusCal algorithm in " + module.getFileName() + ", line "
         + text.substring(0, algorithm.start() + 1).lines().count() + ", is not translated yet, so its variables and "
-        + "actions, Init, Next and Spec are undefined. Translate it now, and after each change:\n  java -cp "
-        + quoted(IsolatedLoader.jar()) + " pcal.trans -nocfg " + quoted(module.normalize()));
+        + "actions, Init, Next and Spec are undefined. Translate it now, and after each change:\n  " + command(module));
   }
 
-  /** Uses double quotes, because the shells of Windows accept them too. */
+  public static boolean hasAlgorithm(String module) {
+    return ALGORITHM.matcher(module).find();
+  }
+
+  /** Returns the command line that translates a module. */
+  public static String command(Path module) {
+    // Without -nocfg, the translator would edit the configuration.
+    return "java -cp " + quoted(IsolatedLoader.jar()) + " pcal.trans -nocfg " + quoted(module.normalize());
+  }
+
+  /** A POSIX shell expands nothing within single quotes. Windows needs double quotes, which its paths cannot contain. */
   private static String quoted(Path path) {
-    return PLAIN_WORD.matcher(path.toString()).matches() ? path.toString() : "\"" + path + "\"";
+    String word = path.toString();
+    if (PLAIN_WORD.matcher(word).matches()) {
+      return word;
+    }
+    return File.separatorChar == '\\' ? '"' + word + '"' : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -135,14 +135,6 @@ class MessagesTest {
     assertThat(result.output()).singleElement().asString().hasSize(2000).hasLineCount(1).endsWith("...");
   }
 
-  @Test
-  void a_state_predicate_under_property_gets_a_warning() throws IOException {
-    CheckResult result =
-        Tlc.check(model(COUNT + "Low == x < 1\nBounded == [](x < 3)", SPEC + "PROPERTIES Low Bounded"));
-    assertThat(result.passed()).isTrue();
-    assertThat(result.warnings()).singleElement().asString().startsWith("Low ").contains("only in the initial states");
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void a_search_that_the_spec_stops_is_no_pass(int last) throws IOException {

@@ -2,12 +2,10 @@ package dev.rollcall.conformance.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +22,7 @@ class PlusCalTest {
   private Path temp;
 
   private TlcRun run(String module, String body, String config) throws IOException {
-    Path directory = Files.createDirectories(temp.resolve("my specs"));
+    Path directory = Files.createDirectories(temp.resolve("my $HOME's `specs` \"&\" \\!"));
     Files.writeString(directory.resolve(module + ".tla"),
         "---- MODULE " + module + " ----\nEXTENDS Naturals\n" + body + "\n====\n");
     return TlcRun.of(directory, module, Files.writeString(directory.resolve(module + ".cfg"), config));
@@ -68,13 +66,11 @@ class PlusCalTest {
     TlcRun run = run("Count", ALGORITHM, SPEC);
     String command = error(run).lines().reduce((first, last) -> last).orElseThrow().strip();
     assertThat(command).startsWith("java ");
-    List<String> words = Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()),
-        Pattern.compile("\"[^\"]*\"|\\S+").matcher(command).results().skip(1)
-            .map(word -> word.group().replace("\"", "")))
-        .toList();
+    ProcessBuilder shell = new ProcessBuilder("sh", "-c", command);
+    shell.environment().merge("PATH", Path.of(System.getProperty("java.home"), "bin").toString(),
+        (others, java) -> java + File.pathSeparator + others);
 
-    assertThat(new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(temp.resolve("log").toFile())
-        .start().waitFor()).isZero();
+    assertThat(shell.redirectErrorStream(true).redirectOutput(temp.resolve("log").toFile()).start().waitFor()).isZero();
 
     assertThat(run.configFile()).hasContent(SPEC);
     assertThat(Tlc.check(run).passed()).isTrue();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests configurations in which TLC could miss a violation. Each must be rejected or produce a warning. */
+/** Tests configurations in which TLC could miss a violation. Each must be rejected or checked. */
 class SoundnessTest {
   @TempDir
   private Path temp;
@@ -40,21 +40,6 @@ class SoundnessTest {
   void the_configuration_can_disable_the_deadlock_check_even_if_the_run_options_enable_it() throws IOException {
     TlcRun run = with(Specs.counter("Deadlock"), "CHECK_DEADLOCK FALSE");
     assertThat(Tlc.check(run.withDeadlockCheck(true)).passed()).isTrue();
-  }
-
-  @Test
-  void a_liveness_check_passes_with_a_warning_if_a_constraint_excludes_steps() throws IOException {
-    TlcRun run = with(Specs.counter("Constrained"), "PROPERTY StaysLow");
-    CheckResult result = Tlc.check(run);
-    assertThat(result.passed()).as(result.outcome().toString()).isTrue();
-    assertThat(result.warnings()).singleElement().asString().contains("temporal properties", "[SmallLog]");
-  }
-
-  @Test
-  void a_constraint_causes_no_warning_unless_it_restricts_a_liveness_check() throws IOException {
-    assertThat(Tlc.check(with(Specs.lock("TemporalPasses"), "CONSTRAINT TypeOK"))).returns(true, CheckResult::passed)
-        .satisfies(result -> assertThat(result.warnings()).isEmpty());
-    assertThat(Tlc.check(Specs.counter("Constrained")).warnings()).isEmpty();
   }
 
   @Test

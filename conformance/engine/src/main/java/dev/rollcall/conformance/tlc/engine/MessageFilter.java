@@ -25,7 +25,7 @@ final class MessageFilter {
       EC.SYSTEM_ERROR_CLEANING_POOL, EC.TLC_MODULE_VALUE_JAVA_METHOD_OVERRIDE_LOADED,
       EC.TLC_DISTRIBUTED_WORKER_REGISTERED, EC.TLC_DISTRIBUTED_WORKER_DEREGISTERED, EC.TLC_DISTRIBUTED_WORKER_LOST);
 
-  /** What the engine reports itself: the verdict with its trace and location, and two warnings. */
+  /** What the engine reports itself: the verdict with its trace and location, and what it may refuse. */
   private static final Set<Integer> REPLACED = Set.of(
       EC.TLC_SUCCESS, EC.TLC_BEHAVIOR_UP_TO_THIS_POINT, EC.TLC_COUNTER_EXAMPLE, EC.TLC_STATE_PRINT1,
       EC.TLC_STATE_PRINT2, EC.TLC_STATE_PRINT3, EC.TLC_BACK_TO_STATE, EC.TLC_NESTED_EXPRESSION,
@@ -38,6 +38,9 @@ final class MessageFilter {
   private static final Pattern PARSER_SEPARATOR = Pattern.compile("(?m)"
       + "^(Parsing (file|module)|Semantic (processing|errors)|Linting of|\\*\\*\\* Warnings:|Warnings \\(\\d+\\)).*"
       + "|^!! WARNING: |\\R\\R\\R");
+
+  /** The parser's warnings about checksums, which {@link Translation} replaces. */
+  private static final Pattern CHECKSUMS = Pattern.compile("(PlusCal algorithm|TLA\\+ translation) in module ");
 
   private MessageFilter() {}
 
@@ -54,7 +57,7 @@ final class MessageFilter {
 
   /** Returns the warnings in the output of a parser that has accepted a specification. */
   static Stream<TlcMessage> ofParser(String output) {
-    return PARSER_SEPARATOR.splitAsStream(output).filter(text -> !text.isBlank())
+    return PARSER_SEPARATOR.splitAsStream(output).filter(text -> !text.isBlank() && !CHECKSUMS.matcher(text).find())
         .map(text -> TlcMessage.warning(text.strip().replaceFirst("^(.* module \\w+)\\R", "$1:\n")));
   }
 }

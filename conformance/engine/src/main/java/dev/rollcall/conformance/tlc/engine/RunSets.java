@@ -22,17 +22,21 @@ import tlc2.value.IValue;
 /** Evaluates a spec's constants and {@link TlcRun#sets}. Each set becomes a definition in a wrapper module. */
 final class RunSets {
   static final String MODULE = "RollcallSets";
-  private static final String SET = "RollcallSet";
   /** The number of lines before the first definition in the generated module that holds the set expressions. */
   private static final int LINES_BEFORE = 2;
 
   private RunSets() {}
 
+  /** Returns the name of the definition that holds an expression of {@link TlcRun#sets}. */
+  static String nameOf(int index) {
+    return "RollcallSet" + index;
+  }
+
   /** Writes a module that extends the spec with one definition per set expression, and returns its directory. */
   static Path write(TlcRun run, Path scratch) {
     StringBuilder text = new StringBuilder("---- MODULE " + MODULE + " ----\nEXTENDS " + run.rootModule() + "\n");
     for (int i = 0; i < run.sets().size(); i++) {
-      text.append(SET + i + " == ").append(run.sets().get(i).replace('\n', ' ')).append('\n');
+      text.append(nameOf(i) + " == ").append(run.sets().get(i).replace('\n', ' ')).append('\n');
     }
     try {
       Path directory = Files.createDirectories(scratch.resolve("sets"));
@@ -63,7 +67,7 @@ final class RunSets {
     }
     for (int i = 0; i < run.sets().size(); i++) {
       String set = run.sets().get(i);
-      value(tool, tool.getSpecProcessor().getRootModule().getOpDef(SET + i)).ifPresent(value -> values.put(set, value));
+      value(tool, tool.getSpecProcessor().getRootModule().getOpDef(nameOf(i))).ifPresent(value -> values.put(set, value));
     }
     return values;
   }

@@ -86,7 +86,7 @@ public final class SpecFiles implements FilenameToStream {
   }
 
   /** Throws if a module that the parser has read has a string with invalid bytes. */
-  public void refuseInvalidStrings() {
+  void refuseInvalidStrings() {
     found.values().stream().sorted().flatMap(module -> SyntaxErrors.invalidString(module).stream()).findFirst()
         .ifPresent(error -> {
           throw new SpecErrorException(error);

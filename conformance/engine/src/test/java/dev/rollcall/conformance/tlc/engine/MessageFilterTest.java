@@ -7,14 +7,15 @@ import org.junit.jupiter.api.Test;
 
 class MessageFilterTest {
   @Test
-  void everything_that_the_parser_prints_besides_its_progress_is_a_warning() {
+  void everything_that_the_parser_prints_besides_its_progress_and_checksums_is_a_warning() {
     assertThat(MessageFilter.ofParser("""
         Parsing file /specs/Lock.tla
         !! WARNING: The PlusCal algorithm in module Lock has changed since its last translation.
+        !! WARNING: A remark of this version.
         Semantic processing of module Lock
         A remark of a later version.
         """)).containsExactly(
-        TlcMessage.warning("The PlusCal algorithm in module Lock has changed since its last translation."),
+        TlcMessage.warning("A remark of this version."),
         TlcMessage.warning("A remark of a later version."));
   }
 }
