@@ -20,7 +20,7 @@ Refines == INSTANCE Cycle WITH position <- n, Size <- Max
 RefinesCycle == Refines!Spec
 Short == INSTANCE Cycle WITH position <- n, Size <- Max - 1
 RefinesShorterCycle == Short!Spec
-StartsAtOne == n = 1
+StartsAtOne == n = 1 /\ [][TRUE]_vars
 FairSpec == Spec /\ WF_vars(Increment) /\ WF_vars(Reset)
 StaysLow == <>[](n < Max)
 SmallLog == Len(log) < 3

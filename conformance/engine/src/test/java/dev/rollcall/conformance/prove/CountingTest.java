@@ -60,7 +60,7 @@ class CountingTest {
         VARIABLES a, b, c, e
         Init == a \\in SUBSET U /\\ b \\in SUBSET U /\\ c \\in SUBSET U /\\ e \\in U
         Next == UNCHANGED <<a, b, c, e>>
-        """ + each(claims, i -> "P" + i + " == Claim" + i + "(a, b, c, e)", "\n"),
+        """ + each(claims, i -> "P" + i + " == Claim" + i + "(a, b, c, e) /\\ [][TRUE]_e", "\n"),
         "PROPERTIES " + each(claims, i -> "P" + i, " ")), 1, (done, all) -> {});
     return IntStream.range(0, claims.size()).filter(i -> proof.properties().get(i).status() == Proof.Status.PROVED)
         .mapToObj(claims::get).toList();

@@ -255,7 +255,7 @@ class FalseInvariantsTest {
         Raise == x' = x + 1 /\\ UNCHANGED y
         Reset == x' = y /\\ UNCHANGED y
         Rises == [][x' > x]_x
-        StartsAtOne == x = 1
+        StartsAtOne == x = 1 /\\ [][TRUE]_x
         Spec == x = 0 /\\ y = 0 /\\ [][Raise \\/ Reset]_vars
         """, "INVARIANT Type\nPROPERTIES Rises StartsAtOne")).containsExactlyInAnyOrder("Reset Rises",
         "Init StartsAtOne");

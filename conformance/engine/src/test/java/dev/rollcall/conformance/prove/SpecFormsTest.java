@@ -102,8 +102,8 @@ class SpecFormsTest {
         ASSUME Range == Low /\\ Start < 7
         VARIABLE x
         Spec == x = Start /\\ [][x' = x + 1]_x
-        Within == x \\in 3 .. 6
-        Higher == x > 3
+        Within == x \\in 3 .. 6 /\\ [][TRUE]_x
+        Higher == x > 3 /\\ [][TRUE]_x
         """, "CONSTANT Start = 4\nPROPERTIES Within Higher")).containsExactly("Within");
   }
 
@@ -175,7 +175,7 @@ class SpecFormsTest {
         Configured == <<1, 5>>
         Spec == x = Range[1] /\\ [][x' = Range[2]]_x
         Either == x \\in {Range[1], Range[2]}
-        One == x = 1
+        One == x = 1 /\\ [][TRUE]_x
         """, "CONSTANT Range <- Configured\nINVARIANT Either\nPROPERTY One");
 
     assertThat(proof.properties()).extracting(Property::status).containsExactly(Status.PROVED, Status.OPEN);

@@ -36,6 +36,17 @@ class UnstatedHypothesesTest {
         .map(Property::name).toList();
   }
 
+  /** Returns the state predicates that are proved for the initial states. No proof can assume another predicate. */
+  private List<String> provedInitially(String text, String constants, String... predicates) throws IOException {
+    StringBuilder module = new StringBuilder(text);
+    StringBuilder config = new StringBuilder(constants);
+    for (String name : predicates) {
+      module.append("Initially" + name + " == " + name + " /\\ [][TRUE]_x\n");
+      config.append(" PROPERTY Initially" + name);
+    }
+    return proved(module.toString(), config.toString()).stream().map(name -> name.replace("Initially", "")).toList();
+  }
+
   @Test
   @Tag("slow")
   void an_optional_field_may_hold_a_number_as_well_as_none() throws IOException {
@@ -51,7 +62,7 @@ class UnstatedHypothesesTest {
   @Test
   @Tag("slow")
   void the_prover_does_not_limit_the_domain_of_a_function_constant_to_its_configured_elements() throws IOException {
-    assertThat(proved("""
+    assertThat(provedInitially("""
         CONSTANTS Nodes, Ids, Zone, Rank
         ASSUME DOMAIN Zone = Nodes /\\ DOMAIN Rank = Ids
         Zones == [n \\in Nodes |-> 1]
@@ -61,14 +72,14 @@ class UnstatedHypothesesTest {
         BadNodes == x = 0 => \\A a, b \\in Nodes : a = b
         BadIds == x = 0 => 2 \\notin Ids
         Good == x = 0 => \\A n \\in Nodes : n \\in DOMAIN Zone
-        """, "CONSTANTS Nodes = {\"a\"} Ids = {1} Zone <- Zones Rank <- Ranks PROPERTIES BadNodes BadIds Good"))
+        """, "CONSTANTS Nodes = {\"a\"} Ids = {1} Zone <- Zones Rank <- Ranks", "BadNodes", "BadIds", "Good"))
         .containsExactly("Good");
   }
 
   @Test
   @Tag("slow")
   void a_property_that_uses_a_model_value_as_another_type_is_not_proved() throws IOException {
-    assertThat(proved("""
+    assertThat(provedInitially("""
         CONSTANTS Nodes, None, Lost
         VARIABLES x, numbers
         Or(v) == IF Lost THEN None ELSE v
@@ -85,10 +96,9 @@ class UnstatedHypothesesTest {
         BadNumber == \\A n \\in numbers : n >= 0
         BadBoolean == Or(x = 0)
         Good == ~Lost => Or({x}) \\subseteq {0} /\\ Or([a |-> x]).a = 0 /\\ Len(Or(<<x>>)) = 1 /\\ Or(x = 0)
-        """, """
-        CONSTANTS Nodes = {n1} None = None Lost = FALSE
-        PROPERTIES BadSet BadType BadEmpty BadFinite BadRecord BadFunction BadDomain BadSequence BadTuple BadNumber
-          BadBoolean Good""")).containsExactly("Good");
+        """, "CONSTANTS Nodes = {n1} None = None Lost = FALSE", "BadSet", "BadType", "BadEmpty", "BadFinite",
+        "BadRecord", "BadFunction", "BadDomain", "BadSequence", "BadTuple", "BadNumber", "BadBoolean", "Good"))
+        .containsExactly("Good");
   }
 
   @Test
@@ -120,7 +130,7 @@ class UnstatedHypothesesTest {
   @Tag("slow")
   void an_assume_statement_takes_precedence_over_the_configured_value_in_determining_a_constant_type()
       throws IOException {
-    assertThat(proved("""
+    assertThat(provedInitially("""
         CONSTANTS Drift, Limit, Unset, None
         ASSUME Drift \\in Int /\\ Limit \\in Nat \\cup {None} /\\ Unset \\in Nat \\cup {None}
         VARIABLE x
@@ -129,7 +139,7 @@ class UnstatedHypothesesTest {
         BadLimit == x = 0 => Limit # None
         BadUnset == x = 0 => Unset = None
         Good == Limit # None => Limit >= x
-        """, "CONSTANTS Drift = 1 Limit = 1 Unset = None None = None PROPERTIES BadDrift BadLimit BadUnset Good"))
+        """, "CONSTANTS Drift = 1 Limit = 1 Unset = None None = None", "BadDrift", "BadLimit", "BadUnset", "Good"))
         .containsExactly("Good");
   }
 

@@ -74,8 +74,8 @@ class ViolationTest {
   }
 
   @Test
-  void a_state_predicate_listed_as_a_property_is_checked_in_the_initial_state() {
-    Violated violated = violation(Specs.counter("WrongStart"), Kind.INVARIANT, "StartsAtOne");
+  void the_initial_predicate_of_a_property_is_checked_in_the_initial_state() {
+    Violated violated = violation(Specs.counter("WrongStart"), Kind.REFINEMENT, "StartsAtOne");
     assertThat(actions(violated)).containsExactly("Init");
   }
 

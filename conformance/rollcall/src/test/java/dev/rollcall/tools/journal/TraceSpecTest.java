@@ -22,7 +22,7 @@ class TraceSpecTest {
       NothingStored == %s
       SmallSpec == NothingStored /\\ TraceElectionsSpec
       Bounds == viewNumber <= 2 /\\ term <= 1 /\\ floor + epoch["a"] <= 1
-      BeginsAsTheProtocol == ActorInit
+      BeginsAsTheProtocol == ActorInit /\\ [][TRUE]_allVars
       OnlyTheNetwork ==
         /\\ partitioned' \\subseteq Links
         /\\ UNCHANGED <<store, local, cut, actors>>

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks that a proof applies to a model, so that TLC may skip the proved properties. The proof and the model must
@@ -75,22 +76,15 @@ public final class Covers {
   }
 
   private static Optional<String> properties(Spec general, Spec instance, Set<String> proved, SameDefinitions same) {
-    return properties("INVARIANT", general.invariants(), instance.invariants(), proved, same)
-        .or(() -> properties("PROPERTY", general.properties(), instance.properties(), proved, same));
+    return checkedIn(instance).filter(property -> proved.contains(property.name()))
+        .flatMap(property -> checkedIn(general).filter(other -> other.name().equals(property.name())).findFirst()
+            .map(other -> same.definition(other, property))
+            .orElseGet(() -> Optional.of(property + " is in the model, but not in the proof")).stream())
+        .findFirst();
   }
 
-  /**
-   * Compares the properties of the proof and the model in one configuration section, INVARIANT or PROPERTY. The section
-   * matters, because under PROPERTY a state predicate constrains only the initial states.
-   */
-  private static Optional<String> properties(
-      String section, List<Symbol> general, List<Symbol> instance, Set<String> proved, SameDefinitions same) {
-    return instance.stream().filter(property -> proved.contains(property.name()))
-        .flatMap(property -> general.stream().filter(other -> other.name().equals(property.name())).findFirst()
-            .map(other -> same.definition(other, property))
-            .orElseGet(() -> Optional.of(property + " is under " + section + " in the model, but not in the proof"))
-            .stream())
-        .findFirst();
+  private static Stream<Symbol> checkedIn(Spec spec) {
+    return Stream.concat(spec.invariants().stream(), spec.properties().stream());
   }
 
   /** Has TLC evaluate the proof's ASSUME statements for the model's constants, in a module that extends both specs. */

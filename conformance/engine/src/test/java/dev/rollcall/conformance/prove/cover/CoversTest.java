@@ -117,7 +117,7 @@ class CoversTest {
           Most = 2           ; Most = 2 Barred <- IsFirst ; Barred (General.tla, line 5) differs
           Most = 2 ; Most = 2 Alone <- Swapped ; Safe is not the one that was proved: Alone (Room.tla, line 11)
           Most = 2           ; Most = 2 Calm <- Never   ; Calm is not the one that was proved
-          INVARIANTS         ; PROPERTIES               ; Safe is under PROPERTY in the model, but not in the proof
+          INVARIANTS         ; PROPERTIES               ; is a state predicate under PROPERTY
           Most = 2           ; Most = "two"             ; takes Most to be a natural number, but it is "two"
           Most = 2           ; Most <- MinusOne         ; takes Most to be a natural number, but it is -1
           {c1, c2}           ; {c1, 2}                  ; takes Clients to be a set of model values
