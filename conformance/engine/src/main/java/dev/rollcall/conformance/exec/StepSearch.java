@@ -50,7 +50,7 @@ final class StepSearch implements TransitionListener {
 
   /** Searches the first states of the model, breadth first. If it has more, adds the states of the traces. */
   static StepSearch ofTraces(TlcRun run, List<TraceSource> traces) {
-    StepSearch search = search(run.withWorkers(1), true);
+    StepSearch search = search(run.withWorkers(1).withoutProperties(), true);
     if (!search.isCutShort()) {
       return search;
     }

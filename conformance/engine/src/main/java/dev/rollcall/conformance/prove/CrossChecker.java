@@ -9,6 +9,7 @@ import dev.rollcall.conformance.prove.CrossCheck.Translation;
 import dev.rollcall.conformance.prove.Proof.Property;
 import dev.rollcall.conformance.prove.Proof.Status;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.NoStates;
 import dev.rollcall.conformance.tlc.Outcome;
@@ -98,6 +99,11 @@ public final class CrossChecker {
       throw new CancellationException(run.model());
     }
     long states = sampler.states.get();
+    // A configuration that is refused only after the search is bad input, like one that cannot be loaded.
+    if (states > 0 && found.outcome() instanceof Outcome.SpecError error
+        && error.file().filter(file -> !file.endsWith(".tla")).isPresent()) {
+      throw new SpecErrorException(error);
+    }
     Result result = states == 0 ? Result.FAILED
         : isAtBound ? Result.BOUNDED
             : found.passed() ? Result.COMPLETE

@@ -47,7 +47,7 @@ public final class PlusCal {
     return "java -cp " + quoted(IsolatedLoader.jar()) + " pcal.trans -nocfg " + quoted(module.normalize());
   }
 
-  /** A POSIX shell expands nothing within single quotes. Windows needs double quotes, which its paths cannot contain. */
+  /** A POSIX shell expands nothing within single quotes. Windows accepts only double quotes. */
   private static String quoted(Path path) {
     String word = path.toString();
     if (PLAIN_WORD.matcher(word).matches()) {

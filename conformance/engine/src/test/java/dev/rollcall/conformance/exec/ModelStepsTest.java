@@ -49,6 +49,10 @@ class ModelStepsTest {
   }
 
   private ModelSteps stepsOfReplay(String action, int length) throws IOException {
+    return stepsOfReplay(action, length, "");
+  }
+
+  private ModelSteps stepsOfReplay(String action, int length, String checks) throws IOException {
     TlcRun run = TlcRun.of(Files.writeString(directory.resolve("Count.tla"), """
         ---- MODULE Count ----
         EXTENDS Naturals
@@ -57,7 +61,7 @@ class ModelStepsTest {
         Up(i) == %s
         Next == \\E i \\in {n} : Up(i)
         ====
-        """.formatted(action)), Files.writeString(directory.resolve("Count.cfg"), "INIT Init NEXT Next"));
+        """.formatted(action)), Files.writeString(directory.resolve("Count.cfg"), "INIT Init NEXT Next " + checks));
     List<TraceState> states = IntStream.rangeClosed(0, length)
         .mapToObj(n -> new TraceState(n, n == 0 ? TraceState.INIT : "Up", Map.of(), Map.of("n", Value.of(n)))).toList();
     Trace trace = new Trace(TraceHeader.of("Count", "Count", "test", List.of("n")), states);
@@ -88,6 +92,11 @@ class ModelStepsTest {
     ModelSteps steps = stepsOfCounting("n < 3", 1);
 
     assertThat(steps.notChecked()).containsExactly("Up with i not in {0, 1, 2, 3}");
+  }
+
+  @Test
+  void a_replay_tries_the_same_steps_if_a_property_of_the_model_is_refused() throws IOException {
+    assertThat(asked(stepsOfReplay("n < 3 /\\ n' = i + 1", 1, "PROPERTY Init"))).hasSize(4);
   }
 
   @Test

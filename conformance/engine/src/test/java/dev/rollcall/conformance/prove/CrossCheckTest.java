@@ -9,6 +9,7 @@ import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.prove.CrossCheck.Result;
 import dev.rollcall.conformance.prove.Proof.Property;
 import dev.rollcall.conformance.prove.Proof.Status;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +39,14 @@ class CrossCheckTest {
             + definitions + "\nTypeOK == x \\in Nat\nSpec == Init /\\ [][Next]_x\n====\n");
     Files.writeString(temp.resolve("Count.cfg"), "SPECIFICATION Spec\nINVARIANT TypeOK\n" + config);
     return ENTRY.runIn(temp);
+  }
+
+  @Test
+  void a_constraint_that_leaves_no_fair_behaviour_is_bad_input() throws IOException {
+    TlcRun run = run(COUNTER + "Fair == Init /\\ [][Next]_x /\\ WF_x(Next)\nSafe == <>(x < 0)\nLow == x < 3", "");
+    Files.writeString(run.configFile(), "SPECIFICATION Fair INVARIANT TypeOK PROPERTY Safe CONSTRAINT Low");
+    assertThatThrownBy(() -> CrossCheck.of(FORGED, run, 100)).isInstanceOf(SpecErrorException.class)
+        .hasMessageContaining("no fair behaviour");
   }
 
   @ParameterizedTest

@@ -67,7 +67,8 @@ final class RunSets {
     }
     for (int i = 0; i < run.sets().size(); i++) {
       String set = run.sets().get(i);
-      value(tool, tool.getSpecProcessor().getRootModule().getOpDef(nameOf(i))).ifPresent(value -> values.put(set, value));
+      value(tool, tool.getSpecProcessor().getRootModule().getOpDef(nameOf(i)))
+          .ifPresent(value -> values.put(set, value));
     }
     return values;
   }

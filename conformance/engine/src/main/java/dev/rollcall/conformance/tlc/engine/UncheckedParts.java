@@ -99,13 +99,15 @@ final class UncheckedParts {
 
   private boolean isChecked(String name) {
     ModelConfig config = tool.getModelConfig();
-    return Stream.of(spec.invariants(), spec.properties(), List.of(config.getSpec(), config.getInit(), config.getNext()))
+    return Stream
+        .of(spec.invariants(), spec.properties(), List.of(config.getSpec(), config.getInit(), config.getNext()))
         .anyMatch(names -> names.contains(name));
   }
 
   private static SpecErrorException at(SemanticNode node, String message) {
     Location place = node.getLocation();
     return new SpecErrorException(
-        new SpecError(message, Optional.of(place.source() + ".tla"), place.beginLine(), place.beginColumn(), List.of()));
+        new SpecError(message, Optional.of(place.source() + ".tla"), place.beginLine(), place.beginColumn(),
+            List.of()));
   }
 }
