@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UncheckedPartsTest {
   private static final String SPEC = "SPECIFICATION Spec\n";
   private static final String LOW = "Low == x < 1";
+  private static final String QUANTIFIED = "\\A n \\in {2} : [](x # n)";
 
   @TempDir
   private Path temp;
@@ -86,19 +87,21 @@ class UncheckedPartsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"[](x < 2)", "\\A n \\in {2} : [](x # n)", "\\A n \\in {2} : Step(n)", "Step(2)",
+  @ValueSource(strings = {"[](x < 2)", QUANTIFIED, "\\A n \\in {2} : Step(n)", "Step(2)",
       "(x = 0 => [](x < 2))", "(x = 0 => [][x' # 2]_x)", "Always(x < 2)", "I!Stays", "LET S == [](x < 2) IN S",
       "\\A n \\in {2} : WF_x(Next) /\\ [](x # n)", "IF x = 0 THEN [](x < 2) ELSE TRUE", "(x # 0 \\/ [](x < 2))",
       "CASE x = 1 -> TRUE [] OTHER -> [](x < 2)", "~<>(x = 2)", "[](x = 1 => [](x = 1))", "[](x < 2 /\\ <>(x = 0))",
       "All(2)"})
   void a_further_safety_conjunct_of_the_specification_is_refused(String conjunct) throws IOException {
-    assertThat(Specs.error(Tlc.check(withConjunct(conjunct))).message()).contains("would ignore the conjunct");
+    // TLC 1.8.0 refuses some of these itself.
+    assertThat(Specs.error(Tlc.check(withConjunct(conjunct))).message())
+        .containsAnyOf("would ignore the conjunct", "cannot handle the temporal formula", "more than one conjunct");
   }
 
   @Test
   void the_refusal_of_a_conjunct_names_it_and_also_stops_a_run_without_properties() throws IOException {
-    TlcRun run = withConjunct("[](x < 2)");
-    assertRefused(run, "M.tla", 11, "[](x < 2) of the SPECIFICATION Whole", "Remove it");
+    TlcRun run = withConjunct(QUANTIFIED);
+    assertRefused(run, "M.tla", 11, "[](x # n) of the SPECIFICATION Whole", "Remove it");
     assertThatThrownBy(() -> Tlc.evaluate(run, Evaluator::spec)).isInstanceOf(SpecErrorException.class);
   }
 
@@ -109,7 +112,8 @@ class UncheckedPartsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"x < 2 /\\ WF_x(Next) /\\ SF_x(Next)", "[]<>(x = 1) /\\ <>[](x < 3) /\\ (x = 1 ~> x = 2)",
-      "[]<><<Next>>_x /\\ <>[][Next]_x", "\\A n \\in {1} : x < n /\\ (n = 1 => WF_x(Next))", "Always(<>(x = 1))",
+      "[]<><<Next>>_x /\\ <>[][Next]_x", "\\A n \\in {1} : x < n /\\ (n = 1 => WF_x(Next))",
+      "\\A n \\in {1} : Always(<>(x = n))",
       "[](x = 1 => <>(x = 2)) /\\ []WF_x(Next)", "([](x < 2) => <>(x = 1))", "([](x < 2) \\/ []<>(x = 1))"})
   void initial_predicates_and_liveness_conditions_are_accepted(String conjunct) throws IOException {
     assertThat(Tlc.check(withConjunct(conjunct)).outcome()).isEqualTo(new Outcome.Passed());
@@ -149,7 +153,7 @@ class UncheckedPartsTest {
   @Test
   void a_distributed_run_refuses_the_same_models_and_a_postcondition() throws IOException {
     assertThat(Specs.error(TlcCluster.check(model(LOW, SPEC + "PROPERTY Low"))).message()).contains("INVARIANT");
-    assertThat(Specs.error(TlcCluster.check(withConjunct("[](x < 2)"))).message()).contains("the conjunct");
+    assertThat(Specs.error(TlcCluster.check(withConjunct(QUANTIFIED))).message()).contains("the conjunct");
     assertThat(Specs.error(TlcCluster.check(model("Never == 2 < 1", SPEC + "POSTCONDITION Never"))).message())
         .containsIgnoringCase("postcondition");
   }

@@ -85,6 +85,14 @@ class SingleModuleTest {
   }
 
   @Test
+  void a_constraint_on_liveness_is_named_in_the_verdict_or_refused_if_no_fair_behaviour_is_left() throws IOException {
+    configure("PROPERTY Returns CONSTRAINT NotTwo");
+    expect(run("verify"), 2, "no fair behaviour stays within the constraint NotTwo");
+    write("spec/Ring.tla", RING.replace("(x = Max /", "(x > 0 /"));
+    expect(run("verify", "--no-export"), 0, "liveness holds only within the constraint NotTwo", "VERIFIED");
+  }
+
+  @Test
   void check_prints_a_counterexample_from_its_initial_state_and_shows_the_loop_of_a_liveness_violation()
       throws IOException {
     expect(run("check", "--cfg", write("Small.cfg", "SPECIFICATION Spec INVARIANT NotTwo")), 1, "FAIL Small",
