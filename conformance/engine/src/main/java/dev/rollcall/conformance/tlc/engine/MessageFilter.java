@@ -39,7 +39,7 @@ final class MessageFilter {
       + "^(Parsing (file|module)|Semantic (processing|errors)|Linting of|\\*\\*\\* Warnings:|Warnings \\(\\d+\\)).*"
       + "|^!! WARNING: |\\R\\R\\R");
 
-  /** The parser's warnings about checksums, which {@link Translation} replaces. */
+  /** The parser's warnings about checksums, which {@link PlusCalTranslation} replaces. */
   private static final Pattern CHECKSUMS = Pattern.compile("(PlusCal algorithm|TLA\\+ translation) in module ");
 
   private MessageFilter() {}

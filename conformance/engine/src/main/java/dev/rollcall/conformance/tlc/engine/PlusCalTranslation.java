@@ -31,7 +31,7 @@ import util.ToolIO;
  * @param line the line of the checksums
  * @param textChecksum empty if the module has switched it off
  */
-record Translation(int line, String algorithmChecksum, String textChecksum, String text) {
+record PlusCalTranslation(int line, String algorithmChecksum, String textChecksum, String text) {
   private static final Pattern RECORDED = Pattern.compile("BEGIN TRANSLATION\\s+\\(\\s*"
       + "(?i:ch(?:ec)?ksum\\(p(?:lus)?cal\\))\\s*=\\s*\"(\\p{XDigit}*)\"[^\"\\n]*(?:\"(\\p{XDigit}*)\")?.*\\n"
       + "((?s:.*?))(?m:^).*END +TRANSLATION");
@@ -45,15 +45,17 @@ record Translation(int line, String algorithmChecksum, String textChecksum, Stri
   /** Refuses a module whose algorithm has changed since its translation. A module without checksums is accepted. */
   static void refuseIfOutdated(Path file) {
     String module = read(file);
-    Optional<Translation> found = in(module).filter(any -> PlusCal.hasAlgorithm(module));
+    Optional<PlusCalTranslation> found = in(module).filter(any -> PlusCal.hasAlgorithm(module));
     if (found.isEmpty()) {
       return;
     }
-    Translation recorded = found.get();
+    PlusCalTranslation recorded = found.get();
     ByteArrayOutputStream output = new ByteArrayOutputStream();
-    Translation renewed = translate(module, output).flatMap(Translation::in).orElseThrow(() -> recorded.refusal(file,
-        "the PlusCal algorithm has changed since this translation, and has an error: "
-            + output.toString(StandardCharsets.UTF_8).strip().replaceAll("\\s+", " ") + "\nCorrect it, and translate"));
+    PlusCalTranslation renewed = translate(module, output).flatMap(PlusCalTranslation::in)
+        .orElseThrow(() -> recorded.refusal(file,
+            "the PlusCal algorithm has changed since this translation, and has an error: "
+                + output.toString(StandardCharsets.UTF_8).strip().replaceAll("\\s+", " ")
+                + "\nCorrect it, and translate"));
     if (!recorded.hasAlgorithmOf(renewed)) {
       throw recorded.refusal(file, "the PlusCal algorithm has changed since this translation, so TLC would check an "
           + "outdated algorithm. Translate");
@@ -72,15 +74,16 @@ record Translation(int line, String algorithmChecksum, String textChecksum, Stri
     }
   }
 
-  private static Optional<Translation> in(String module) {
+  private static Optional<PlusCalTranslation> in(String module) {
     Matcher found = RECORDED.matcher(module);
     return !found.find() ? Optional.empty()
-        : Optional.of(new Translation((int) module.substring(0, found.start() + 1).lines().count(), found.group(1),
-            Optional.ofNullable(found.group(2)).orElse(""), found.group(3)));
+        : Optional
+            .of(new PlusCalTranslation((int) module.substring(0, found.start() + 1).lines().count(), found.group(1),
+                Optional.ofNullable(found.group(2)).orElse(""), found.group(3)));
   }
 
   /** Compares the new text with the recorded checksum too, because this text may have been edited by hand. */
-  private boolean hasAlgorithmOf(Translation renewed) {
+  private boolean hasAlgorithmOf(PlusCalTranslation renewed) {
     String adapted = adapted(renewed.text);
     return (algorithmChecksum.equals(renewed.algorithmChecksum) && !algorithmChecksum.equals(CHECKSUM_OF_ANY_FAIR))
         || describes(renewed.text) || describes(adapted) || code(adapted).equals(code(text));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that an outdated translation of a PlusCal algorithm is refused, and that a wrong checksum alone is not. */
-class TranslationTest {
+class PlusCalTranslationTest {
   private static final String OUTDATED = "TLC would check an outdated algorithm";
 
   @TempDir
@@ -46,7 +46,7 @@ class TranslationTest {
 
   @Test
   void an_outdated_translation_is_refused_with_its_line_and_the_command() throws IOException {
-    SpecError error = Specs.error(Tlc.check(door(TranslationTest::withoutGuard)));
+    SpecError error = Specs.error(Tlc.check(door(PlusCalTranslationTest::withoutGuard)));
     assertThat(error.message()).contains(OUTDATED, PlusCal.command(temp.resolve("Door.tla")));
     assertThat(error.file()).contains("Door.tla");
     assertThat(error.line()).isEqualTo(12);
