@@ -46,7 +46,7 @@ final class ModelTraces {
   ModelTraces(Conformance conformance, TestFailures failures, ProgressLines progress) {
     this.failures = failures;
     // With several workers, the traces would differ from run to run.
-    TlcRun run = progress.run().withWorkers(1).withSets(conformance.factory().sets());
+    TlcRun run = progress.run().forImplementation().withWorkers(1).withSets(conformance.factory().sets());
     result = covering.explore(run);
     if (!result.passed()) {
       throw conformance.error(List.of(conformance.modelFailure(result, failures)));
@@ -59,7 +59,8 @@ final class ModelTraces {
     header = TraceHeader.of(run.rootModule(), run.model(), "TLC", result.spec().variables())
         .withConstants(result.spec().constants());
     factory = conformance.factory();
-    offered = conformance.factory().takesChoices() ? List.of() : ModelSteps.of(run).instances();
+    ModelSteps steps = ModelSteps.of(run); // Also refuses a step without a name, so every factory needs it.
+    offered = conformance.factory().takesChoices() ? List.of() : steps.instances();
   }
 
   /** Returns a replayer that tries each of the model's steps in the states where the spec disables it. */

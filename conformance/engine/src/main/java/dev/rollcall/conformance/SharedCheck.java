@@ -90,6 +90,7 @@ sealed interface SharedCheck {
       CoveringSuite suite = model.suite();
       System.out.printf(Locale.ROOT, "%s conforms: %,d states and %,d transitions, replayed in %,d traces%n",
           conformance.run().model(), suite.graph().states(), suite.graph().edges(), suite.walks().size());
+      conformance.printBounds();
     }
     return new Passed(coverage.counts().keySet(), selected -> conformance.actionGaps(neverTaken, checked, selected));
   }

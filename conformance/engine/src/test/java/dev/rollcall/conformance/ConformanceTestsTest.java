@@ -199,7 +199,7 @@ class ConformanceTestsTest {
 
   @Test
   void a_missing_guard_fails_the_test_of_the_action_that_lacks_it() throws IOException {
-    assertThat(results(ConformanceTests.perAction(of("Max = 0", () -> new Level(0, 1, 0)))))
+    assertThat(results(ConformanceTests.perAction(of("Max = 0 CHECK_DEADLOCK FALSE", () -> new Level(0, 1, 0)))))
         .containsExactly("Down aborted", "Drop aborted", "Up failed", "the whole model aborted");
   }
 

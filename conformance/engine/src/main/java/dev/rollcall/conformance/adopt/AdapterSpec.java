@@ -264,7 +264,13 @@ record AdapterSpec(
     }
 
     private Optional<MemberCall> store() {
-      Optional<Member> found = source.members(SpecStore.class).keySet().stream().findFirst();
+      List<Member> all =
+          source.members(SpecStore.class).keySet().stream().sorted(Comparator.comparing(AdapterErrors::name)).toList();
+      if (all.size() > 1) {
+        errors.add(all.get(0), "there is another @SpecStore, " + AdapterErrors.name(all.get(1))
+            + "; keep one, and let all stores share its StoreFailures");
+      }
+      Optional<Member> found = all.stream().findFirst();
       found.filter(member -> type(member) != StoreFailures.class
           || member instanceof Method method && method.getParameterCount() > 0).ifPresent(member -> errors.add(member,
               "@SpecStore requires a field or parameterless method of type"

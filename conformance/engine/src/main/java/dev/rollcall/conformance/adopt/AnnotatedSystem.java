@@ -182,5 +182,13 @@ public final class AnnotatedSystem {
     public Map<String, Set<String>> refusalReasons() {
       return adapter.refusalReasons();
     }
+
+    @Override
+    public List<String> notChecked() {
+      List<String> environment = adapter.actions().values().stream()
+          .filter(action -> action.annotation().environment()).map(SpecMember::name).toList();
+      return environment.isEmpty() ? List.of()
+          : List.of("refusals of the environment's actions: " + String.join(", ", environment));
+    }
   }
 }

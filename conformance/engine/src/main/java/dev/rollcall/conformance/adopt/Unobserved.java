@@ -12,7 +12,7 @@ import java.lang.annotation.Target;
  * <p>A wrong value is therefore detected only once it affects a variable, a returned value or a refusal. States outside
  * a CONSTRAINT remain possible, so bound these variables with guards. Too many possible states are an error.
  *
- * <p>The engine rejects unobserved variables together with SYMMETRY, a VIEW, injected store failures,
+ * <p>The engine rejects unobserved variables together with a VIEW, injected store failures,
  * {@code withEverySuccessor()}, or an environment action that only some of the possible states allow.
  *
  * <p>A trace shows only one of the possible values, so a plain replay is rejected too. The replays of

@@ -1,8 +1,11 @@
 package dev.rollcall.conformance.exec;
 
+import dev.rollcall.conformance.explore.UnnamedSteps;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,7 +28,8 @@ import java.util.stream.Stream;
 
 /**
  * Collects the steps that occur in the states of a model. The initial state does not show them all if a parameter's
- * domain depends on the state, as in {@code \E m \in messages : Receive(m)}.
+ * domain depends on the state, as in {@code \E m \in messages : Receive(m)}. The search also finds
+ * the {@link UnnamedSteps} that change a variable, and throws their refusal.
  */
 final class StepSearch implements TransitionListener {
   /** The number of states that a replay searches besides those of its traces. The model may be unbounded. */
@@ -37,6 +42,8 @@ final class StepSearch implements TransitionListener {
   private final AtomicLong transitions = new AtomicLong();
   private final Set<ActionLabel> offered = ConcurrentHashMap.newKeySet();
   private final Set<ActionLabel> enabled = ConcurrentHashMap.newKeySet();
+  private volatile SpecInfo info = SpecInfo.NONE;
+  private volatile Optional<UnreplayableTraceException> refusal = Optional.empty();
   private volatile boolean isCutShort;
 
   private StepSearch(boolean isLimited) {
@@ -64,7 +71,16 @@ final class StepSearch implements TransitionListener {
   private static StepSearch search(TlcRun run, boolean isLimited) {
     StepSearch search = new StepSearch(isLimited);
     // Ignore TLC's verdict: an exploration reports any error itself, and a replay does not check the model.
-    return Tlc.check(run.withTransitions(search), result -> search);
+    Tlc.check(run.forImplementation().withDeadlockCheck(false).withTransitions(search), result -> result);
+    search.refusal.ifPresent(unnamed -> {
+      throw unnamed;
+    });
+    return search;
+  }
+
+  @Override
+  public void onLoaded(SpecInfo loaded) {
+    info = loaded;
   }
 
   @Override
@@ -77,6 +93,10 @@ final class StepSearch implements TransitionListener {
       // A cancellation is only polled, so it would end each search at another state.
       throw new IllegalStateException("the search for steps has reached its limit");
     }
+    UnnamedSteps.refusal(info, state, steps).ifPresent(unnamed -> {
+      refusal = Optional.of(unnamed);
+      throw unnamed; // TLC reports this as an error in the spec, so it is thrown again after the search.
+    });
     states.incrementAndGet();
     transitions.addAndGet(steps.size());
     offered.addAll(state.offered());
@@ -99,21 +119,21 @@ final class StepSearch implements TransitionListener {
 
   /** Collects the steps of a state, and returns its successors. */
   private List<StateHandle> visit(Evaluator spec, StateHandle state) {
-    List<StateHandle> all = new ArrayList<>();
+    List<Transition> steps = new ArrayList<>();
     try {
       for (ActionLabel step : spec.actions(state)) {
-        List<StateHandle> successors = spec.successors(state, step);
-        if (!successors.isEmpty()) {
-          enabled.add(step);
-        }
-        all.addAll(successors);
+        spec.successors(state, step).forEach(to -> steps.add(new Transition(to, step, false, false)));
       }
     } catch (SpecErrorException e) {
       // A trace may end in a state whose steps are undefined, such as one that violates the type invariant.
       return List.of();
     }
+    UnnamedSteps.refusal(info, state, steps).ifPresent(unnamed -> {
+      throw unnamed;
+    });
+    steps.forEach(step -> enabled.add(step.label()));
     offered.addAll(state.offered());
-    return all;
+    return steps.stream().map(Transition::to).toList();
   }
 
   boolean isCutShort() {

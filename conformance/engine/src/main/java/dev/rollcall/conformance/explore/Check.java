@@ -17,7 +17,7 @@ public enum Check {
   LATE_SETTLEMENT("late settlements"),
   /**
    * The implementation also matches the spec on long walks through the state graph, during which its objects are never
-   * copied or restored. Skipped with SYMMETRY or a VIEW, and above 100,000 states.
+   * copied or restored. Skipped with a VIEW, and above 100,000 states.
    */
   LIVE_WALK("live walks"),
   /** A step that fails on an injected store failure, at any of its store calls, changes nothing. */

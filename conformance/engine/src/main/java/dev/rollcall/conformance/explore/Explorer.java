@@ -21,7 +21,6 @@ import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
 import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
-import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -54,7 +53,8 @@ import java.util.function.Supplier;
  * Runs every transition of a model on an implementation while TLC explores the model. For each transition, it restores
  * the source state's snapshot, performs the step, and compares the result with the spec. It also tries all disabled
  * steps in each state. The implementation receives only steps and its own snapshots. It therefore reaches every
- * explored state by real execution, even with SYMMETRY.
+ * explored state by real execution. The model's SYMMETRY is ignored, and a deadlock is an error; see
+ * {@link TlcRun#forImplementation}.
  */
 public final class Explorer implements TransitionListener {
   private final ExplorableSystem.Factory factory;
@@ -79,7 +79,7 @@ public final class Explorer implements TransitionListener {
   private volatile Optional<LiveWalks> walks = Optional.empty();
   /** An initial state in which the system can start. */
   private volatile StateHandle first;
-  private volatile boolean lacksStates;
+  private volatile SpecInfo spec = SpecInfo.NONE;
   private volatile boolean isStoppedAtKill;
 
   Explorer(String module, String model, ExplorableSystem.Factory factory, ExploreOptions options,
@@ -102,11 +102,13 @@ public final class Explorer implements TransitionListener {
    * that a shorter one may exist.
    *
    * @param run the model. Reports use its configuration's name, and its transition listener is ignored
-   * @throws UnreplayableTraceException if the spec does not match the adapter
+   * @throws UnreplayableTraceException if the spec does not match the adapter, or changes a variable in a step that
+   *     has no name
    * @throws OutOfMemoryException if the heap is too small even without snapshots
    */
   public static Exploration run(TlcRun run, ExplorableSystem.Factory factory, ExploreOptions options) {
-    Exploration found = new Explorer(run.rootModule(), run.model(), factory, options, List.of(), true).run(run, true);
+    Exploration found = new Explorer(run.rootModule(), run.model(), factory, options, List.of(), true)
+        .run(run.forImplementation(), true);
     if (run.workers() > 1 && found.unobserved().isEmpty()
         && found.divergence().filter(first -> first.check() != Check.LIVE_WALK).isPresent()) {
       // A parallel search is not strictly breadth first, so repeat with one worker for a shortest trace.
@@ -121,13 +123,13 @@ public final class Explorer implements TransitionListener {
    * worker to shorten the counterexample.
    */
   public static Exploration run(TlcRun run, String model, ExplorableSystem.Factory factory, ExploreOptions options) {
-    return new Explorer(run.rootModule(), model, factory, options, List.of(), true).run(run);
+    return new Explorer(run.rootModule(), model, factory, options, List.of(), true).run(run.forImplementation());
   }
 
   /** Explores a model and tests the mutants, but records no guard coverage. Reports use the given model name. */
   public static Exploration run(
       TlcRun run, String model, ExplorableSystem.Factory factory, ExploreOptions options, List<Variant> variants) {
-    return new Explorer(run.rootModule(), model, factory, options, variants, false).run(run);
+    return new Explorer(run.rootModule(), model, factory, options, variants, false).run(run.forImplementation());
   }
 
   Exploration run(TlcRun run) {
@@ -191,7 +193,7 @@ public final class Explorer implements TransitionListener {
   /** Explores a system with unobserved variables, after TLC has checked the model. */
   private Exploration trackPossibleStates(TlcRun run, CheckResult result) {
     if (broken.get() != null) {
-      throw failure(broken.get(), result.spec());
+      throw failure(broken.get());
     }
     Supplier<Optional<Outcome>> cut = limits(run, result.stats().seconds());
     AtomicReference<Optional<Outcome>> end = new AtomicReference<>(Optional.empty());
@@ -200,8 +202,8 @@ public final class Explorer implements TransitionListener {
     try {
       divergence = result.passed() && !initials.isEmpty()
           ? steps.explore(() -> end.updateAndGet(before -> before.or(cut)).isPresent()) : Optional.empty();
-    } catch (UnknownActionException | OutOfMemoryError e) {
-      throw failure(e, result.spec());
+    } catch (OutOfMemoryError e) {
+      throw failure(e);
     }
     divergence = divergence.map(
         found -> audit.isPresent() && found.check() != Check.LIVE_WALK ? found : shorten(run, found, steps.length()));
@@ -291,34 +293,27 @@ public final class Explorer implements TransitionListener {
     List<ExplorableSystem> systems = List.copyOf(open);
     closeSystems();
     if (broken.get() != null) {
-      throw failure(broken.get(), result.spec());
+      throw failure(broken.get());
     }
     workers.forEach(worker -> counts.add(worker.counts()));
     Optional<Divergence> divergence = finding.get() != null
         ? Optional.of(new TraceReconstruction(header, frontier, frontier::label, initials).to(finding.get()))
         : result.passed() ? walks.flatMap(live -> live.take(progress)) : Optional.empty();
     systems.forEach(ExplorableSystem::checkRepeatable);
-    String noWalks = options.has(Check.LIVE_WALK) && lacksStates
-        ? "the configuration uses SYMMETRY or a VIEW, under which TLC leaves states out" : "";
+    String noWalks = options.has(Check.LIVE_WALK) && spec.lacksStates()
+        ? "the configuration has a " + (spec.symmetry().isEmpty() ? "VIEW" : "SYMMETRY") + ", which merges states" : "";
     return counts.result(result, divergence, kills.all(),
         walks.map(LiveWalks::walked).orElse(new Walked(0, 0, noWalks)), frontier, audit, digest);
   }
 
-  private static RuntimeException failure(Throwable broken, SpecInfo spec) {
-    if (broken instanceof OutOfMemoryError) {
-      return new OutOfMemoryException();
-    } else if (broken instanceof UnknownActionException unknown) {
-      return spec.actions().stream()
-          .filter(action -> action.name().equals(unknown.action()) && !action.unnamedAt().isEmpty()).findFirst()
-          .map(action -> new UnknownActionException(unknown, action.unnamedAt())).orElse(unknown);
-    }
-    return TaskFailures.unchecked(broken);
+  private static RuntimeException failure(Throwable broken) {
+    return broken instanceof OutOfMemoryError ? new OutOfMemoryException() : TaskFailures.unchecked(broken);
   }
 
   @Override
   public void onLoaded(SpecInfo spec) {
     header = TraceHeader.of(module, model, "TLC", spec.variables()).withConstants(spec.constants());
-    lacksStates = spec.lacksStates();
+    this.spec = spec;
     if (!factory.unobserved().isEmpty()) {
       try {
         UnobservedExplorer.validate(factory, spec);
@@ -326,7 +321,7 @@ public final class Explorer implements TransitionListener {
         broken.compareAndSet(null, e);
       }
     }
-    if (options.has(Check.LIVE_WALK) && !lacksStates) {
+    if (options.has(Check.LIVE_WALK) && !spec.lacksStates()) {
       walks = Optional.of(new LiveWalks(header, factory, replays() && options.has(Check.REFUSAL)));
     }
   }
@@ -339,7 +334,8 @@ public final class Explorer implements TransitionListener {
   /** Checks all transitions of a state. Called by {@code tlc.engine.SearchObserver} or {@code ClosedWorker}. */
   @Override
   public void onExpanded(StateHandle state, List<Transition> steps) {
-    if (finding.get() != null || (broken.get() != null && !factory.unobserved().isEmpty())) {
+    UnnamedSteps.refusal(spec, state, steps).ifPresent(refusal -> broken.compareAndSet(null, refusal));
+    if (finding.get() != null || broken.get() != null) {
       throw new Stop();
     } else if (!factory.unobserved().isEmpty()) {
       return;
@@ -378,7 +374,7 @@ public final class Explorer implements TransitionListener {
         if (at == null) {
           system.checkRepeatable();
           throw found(new StepFinding(Check.TRANSITION, wanted, Optional.empty(), Optional.empty(),
-              lacksStates ? withSymmetryNote(mismatch.orElseThrow()) : mismatch.orElseThrow()));
+              spec.lacksStates() ? withViewNote(mismatch.orElseThrow()) : mismatch.orElseThrow()));
         }
         if (started.add(at)) {
           begin(at, system);
@@ -391,10 +387,10 @@ public final class Explorer implements TransitionListener {
     first = started.iterator().next();
   }
 
-  private static Mismatch withSymmetryNote(Mismatch mismatch) {
-    return mismatch.withNote("The configuration uses SYMMETRY or a VIEW, so that TLC keeps only some of the initial"
-        + " states. Start the implementation in the one above, "
-        + Remedy.of("which each reset sends as \"initial\"", "as with @SpecInit") + ", or remove SYMMETRY and VIEW.");
+  private static Mismatch withViewNote(Mismatch mismatch) {
+    return mismatch.withNote("The configuration merges states, so TLC keeps only some of the initial states."
+        + " Start the implementation in the one above, "
+        + Remedy.of("which each reset sends as \"initial\"", "as with @SpecInit") + ", or remove the VIEW.");
   }
 
   private void begin(StateHandle at, ExplorableSystem system) {

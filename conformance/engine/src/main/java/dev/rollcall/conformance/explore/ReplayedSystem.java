@@ -119,6 +119,11 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
 
     @Override
+    public List<String> notChecked() {
+      return plain instanceof ExplorableSystem.Factory full ? full.notChecked() : List.of();
+    }
+
+    @Override
     public Map<Check, String> impossibleChecks() {
       return Map.of(Check.HIDDEN_STATE, "states are replayed, not copied, so only variables are compared, also after"
           + " a refusal");

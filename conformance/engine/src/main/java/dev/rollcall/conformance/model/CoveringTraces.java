@@ -97,7 +97,7 @@ public final class CoveringTraces implements TransitionListener {
       throws IOException {
     Path config = Files.createDirectories(workDir).resolve(model.name() + ".cfg");
     Files.writeString(config, model.config(specDir).withoutSymmetry());
-    return explore(ModelCheck.runOf(specDir, model, progress).withConfigFile(config));
+    return explore(ModelCheck.runOf(specDir, model, progress).withoutProperties().withConfigFile(config));
   }
 
   @Override

@@ -87,10 +87,18 @@ public final class ModelCheck {
   }
 
   public static TlcRun runOf(Path specDir, Manifest.Model model, ProgressListener progress) {
-    TlcRun run = model.runIn(specDir)
-        .withWorkers(model.workers())
-        .withProgress(progress);
-    return upTo(maxStates(model), run);
+    return runOf(specDir, model, progress, maxStates(model));
+  }
+
+  /** Like {@link #runOf}, for a check that may ignore the SYMMETRY, and so find far more states than are pinned. */
+  public static TlcRun runForProgram(Path specDir, Manifest.Model model, ProgressListener progress) {
+    boolean hasSymmetry = model.config(specDir).keywords().contains("SYMMETRY");
+    return runOf(specDir, model, progress, Math.max(maxStates(model), hasSymmetry ? MAX_UNPINNED_STATES : 0));
+  }
+
+  private static TlcRun runOf(Path specDir, Manifest.Model model, ProgressListener progress, long maxStates) {
+    return upTo(maxStates,
+        model.runIn(specDir).withDeadlockCheck(true).withWorkers(model.workers()).withProgress(progress));
   }
 
   /** Has TLC explore a model, and computes the digest of its state graph. */
@@ -111,8 +119,8 @@ public final class ModelCheck {
   public static Result run(Manifest.Model model, String specHash, TlcRun run) {
     SpecDigest graph = new SpecDigest();
     CheckResult result = Tlc.check(run.withTransitions(graph), ended -> ended);
-    return result(model, result, model.workers() == 1, result.passed() ? graph.digest().toString() : "", specHash,
-        graph.duplicates());
+    return result(run.specDir(), model, result, model.workers() == 1, result.passed() ? graph.digest().toString() : "",
+        specHash, graph.duplicates());
   }
 
   /** Prepares a bounded, single-worker TLC run of a configuration text; {@code overlay} adds or replaces modules. */
@@ -129,16 +137,17 @@ public final class ModelCheck {
    */
   public static Result distributed(
       Path specDir, Manifest.Model model, ProgressListener progress, Function<TlcRun, DistributedRun> how) {
-    return result(model, Distributed.check(how.apply(runOf(specDir, model, progress))), false, "", "", new TreeMap<>());
+    CheckResult result = Distributed.check(how.apply(runOf(specDir, model, progress)));
+    return result(specDir, model, result, false, "", "", new TreeMap<>());
   }
 
   /** Wraps an existing TLC result so that it can be compared with the model's expected results. */
-  public static Result compare(Manifest.Model model, CheckResult result) {
-    return result(model, result, model.workers() == 1, "", "", new TreeMap<>());
+  public static Result compare(Path specDir, Manifest.Model model, CheckResult result) {
+    return result(specDir, model, result, model.workers() == 1, "", "", new TreeMap<>());
   }
 
-  private static Result result(Manifest.Model model, CheckResult result, boolean exactDepth, String digest,
-      String specHash, SortedMap<String, Long> duplicates) {
+  private static Result result(Path specDir, Manifest.Model model, CheckResult result, boolean exactDepth,
+      String digest, String specHash, SortedMap<String, Long> duplicates) {
     List<String> problems = new ArrayList<>();
     var stats = result.stats();
     if (result.outcome() instanceof Outcome.Cancelled) {
@@ -147,13 +156,10 @@ public final class ModelCheck {
               + (model.distinct() > 0 ? "the manifest says " + model.distinct()
                   : "and it is not pinned. Lower its bounds, or write an estimate as \"distinct\" in " + Pins.FILE));
     } else if (!result.passed()) {
-      problems.add(describe(result.outcome()));
-    }
-    if (result.hasAnonymousAction()) {
-      problems.add("a step of Next has no name of its own; make Next a disjunction of quantified named actions");
+      problems.add(describe(result.outcome(), Configurations.in(specDir).source(model.cfg())));
     }
     Pin pin = new Pin(stats.distinct(), stats.transitions(), exactDepth ? stats.depth() : 0, digest, specHash,
-        result.hasAnonymousAction() ? new TreeMap<>() : taken(model, result), duplicates);
+        taken(model, result), duplicates);
     return new Result(model, result.spec().properties(), result, pin, List.copyOf(problems));
   }
 
@@ -164,6 +170,17 @@ public final class ModelCheck {
       result.coverage().forEach(row -> taken.merge(row.action(), row.taken(), Long::sum));
     }
     return taken;
+  }
+
+  /**
+   * Like {@link #describe(Outcome)}, but also says how to allow a deadlock.
+   *
+   * @param configuration where the user edits the model's configuration
+   */
+  public static String describe(Outcome outcome, String configuration) {
+    boolean isDeadlock = outcome instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.DEADLOCK;
+    return describe(outcome)
+        + (isDeadlock ? ". If this deadlock is intended, add CHECK_DEADLOCK FALSE to " + configuration : "");
   }
 
   /** Describes a failed TLC outcome in one sentence. */

@@ -7,6 +7,7 @@ import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.explore.GraphDigest;
+import dev.rollcall.conformance.explore.SymmetricExplorer;
 import dev.rollcall.conformance.explore.Variant;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -94,8 +95,8 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
       Path specDir, Manifest.Model model, int workers, ExplorableSystem.Factory factory, ExploreOptions options,
       List<Variant> variants, ProgressListener progress) {
     TlcRun run = ModelCheck.runOf(specDir, model, progress).withWorkers(workers);
-    Exploration exploration = Explorer.run(run, model.name(), factory, options, variants);
-    ModelCheck.Result verdict = ModelCheck.compare(model, exploration.tlc());
+    Exploration exploration = SymmetricExplorer.run(run, model.name(), factory, options, variants);
+    ModelCheck.Result verdict = ModelCheck.compare(specDir, model, exploration.tlc());
     return new ModelExploration(exploration.divergence().isEmpty() ? verdict : cutShort(verdict), exploration, "");
   }
 

@@ -11,6 +11,7 @@ import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.tlc.SpecInfo;
+import dev.rollcall.conformance.tlc.SpecInfo.ActionInfo;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +40,11 @@ public final class Preflight {
     this.sampler = sampler;
   }
 
-  /** Samples a model without checking its properties. The time limit starts at the first step, after loading. */
+  /**
+   * Samples a model without checking its properties. The time limit starts at the first step, after loading.
+   *
+   * @throws dev.rollcall.conformance.replay.UnreplayableTraceException if a step that changes a variable has no name
+   */
   public static Preflight of(TlcRun run) {
     SpecSampler sampler = new SpecSampler();
     TlcRun limited = run.timeLimit().map(limit -> run.withTimeLimit(limit.plus(STARTUP))
@@ -91,7 +96,7 @@ public final class Preflight {
     sampler.actions().forEach((name, params) -> actions.row(name, params.entrySet().stream()
         .map(param -> param.getKey() + " = " + param.getValue().examples()).collect(Collectors.joining("; ")),
         note(name)));
-    found.tlc().spec().actions().stream().map(action -> action.name()).distinct()
+    namedActions().stream().map(ActionInfo::name).distinct()
         .filter(name -> !sampler.actions().containsKey(name)).forEach(name -> actions.row(name, "", "not taken yet"));
     TextTable variables = new TextTable().texts("variable", "Java type", "values");
     sampler.seen().forEach((name, samples) -> variables.row(name, samples.javaType(), samples.examples()));
@@ -102,19 +107,18 @@ public final class Preflight {
     return String.join("\n", lines) + "\n";
   }
 
+  /** Omits the steps without a name. They only stutter, so an adapter needs no method for them. */
+  private List<ActionInfo> namedActions() {
+    return found.tlc().spec().actions().stream().filter(action -> action.unnamedAt().isEmpty()).toList();
+  }
+
   private String note(String action) {
     Map<String, Choice> choices = found.choices().counts();
-    String unnamed = found.tlc().spec().actions().stream()
-        .filter(info -> info.name().equals(action) && !info.unnamedAt().isEmpty()).map(info -> info.unnamedAt())
-        .collect(Collectors.joining(", "));
-    if (!unnamed.isEmpty()) {
-      return "without a name at " + unnamed + "; define it there and use the name in its place";
-    }
     return choices.containsKey(action) ? "several successors: your class chooses" : "";
   }
 
   /** Returns the source code of an adapter interface for the user to complete. */
   public String adapter() {
-    return new AdapterSource(module, sampler, found.tlc().spec().actions(), found.choices().counts().keySet()).text();
+    return new AdapterSource(module, sampler, namedActions(), found.choices().counts().keySet()).text();
   }
 }

@@ -42,14 +42,6 @@ public class UnreplayableTraceException extends RuntimeException {
       this.action = action;
     }
 
-    /** Creates the exception for a step that has no name in the spec, at the source location {@code place}. */
-    public UnknownActionException(UnknownActionException unnamed, String place) {
-      super("the step at " + place + " has no name: it is written out in the next-state relation. Move it into"
-          + " a definition, such as `Close(t) == ...`, and use that name instead; or give the adapter an action "
-          + unnamed.action + " that stands for all such steps");
-      this.action = unnamed.action;
-    }
-
     public String action() {
       return action;
     }

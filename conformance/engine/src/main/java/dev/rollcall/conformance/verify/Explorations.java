@@ -11,6 +11,7 @@ import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.explore.GraphDigest;
 import dev.rollcall.conformance.explore.StoreFault.Kind;
+import dev.rollcall.conformance.explore.SymmetricExplorer;
 import dev.rollcall.conformance.explore.Variant;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
@@ -29,6 +30,7 @@ import dev.rollcall.conformance.verify.jobs.CacheKeys;
 import dev.rollcall.conformance.verify.jobs.JobFindings;
 import dev.rollcall.conformance.verify.jobs.Problem;
 import dev.rollcall.conformance.verify.jobs.ResultCache;
+import dev.rollcall.conformance.verify.plan.Port;
 import dev.rollcall.conformance.verify.plan.SetPolicy;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -102,10 +104,13 @@ final class Explorations {
     return reused.contains(model.name());
   }
 
-  /** Explores the implementation in lockstep with TLC. The model's own job checks the properties. */
-  JobFindings.Explored exploreInLockstep(Manifest.Model model, ProgressListener progress) throws IOException {
-    TlcRun run = ModelCheck.runOf(options.specDir(), model, progress).withoutProperties();
-    Exploration found = Explorer.run(run, model.name(), systems.of(model).factory(), policy.checksOf(model), List.of());
+  /** Explores a port in lockstep with TLC. The model's own job checks the properties. */
+  JobFindings.Explored exploreInLockstep(Manifest.Model model, Port port, ProgressListener progress)
+      throws IOException {
+    TlcRun run = ModelCheck.runForProgram(options.specDir(), model, progress).withoutProperties();
+    ExploreOptions checks = policy.checksOf(model);
+    Exploration found = port.keepsSymmetry() ? SymmetricExplorer.run(run, model.name(), port, checks, List.of())
+        : Explorer.run(run, model.name(), port, checks, List.of());
     return findingOf(model, Optional.empty(), found, "");
   }
 
@@ -117,7 +122,7 @@ final class Explorations {
     TlcRun run = ModelCheck.runOf(options.specDir(), model, progress).withoutProperties().withWorkers(1);
     ExploreOptions steps = ExploreOptions.ALL.withChecks(ClosedExplorer.STEPS);
     try {
-      Exploration found = Explorer.run(run, model.name(), systems.of(model).factory(), steps, List.of());
+      Exploration found = SymmetricExplorer.run(run, model.name(), systems.of(model).factory(), steps, List.of());
       return found.divergence().filter(first -> first.diverged().kind() == ReplayResult.Kind.PERFORMED_THOUGH_DISABLED)
           .isPresent() ? Optional.of(findingOf(model, Optional.empty(), found, "")) : Optional.empty();
     } catch (UnreplayableTraceException e) {

@@ -104,7 +104,7 @@ final class MissingCode {
 
   /**
    * Returns whether the action has a definition of its own. An unnamed step gets the name of the next-state relation.
-   * The model check reports such steps, so they do not count as missing code.
+   * Exploration refuses such steps, so they do not count as missing code.
    */
   private boolean isNamed(Manifest.Model model, String action) {
     return Tlc.evaluate(model.runIn(options.specDir()), Evaluator::spec).actions().stream()

@@ -52,7 +52,7 @@ final class PortPlan extends Plan {
   @Override
   ExplorationJob explorationOf(Manifest.Model model) {
     return new ExplorationJob(model.name() + " on the port", List.of(),
-        (jobs, digest, progress) -> jobs.exploreInLockstep(model, progress));
+        (jobs, digest, progress) -> jobs.exploreInLockstep(model, port, progress));
   }
 
   @Override

@@ -43,6 +43,16 @@ class AdapterErrorsTest {
   }
 
   @Test
+  void a_second_store_is_an_error_because_no_failure_would_be_injected_into_it() {
+    assertHasErrors(new Object() {
+      @SpecStore
+      final StoreFailures first = new StoreFailures();
+      @SpecStore
+      final StoreFailures second = new StoreFailures();
+    }, "there is another @SpecStore", "second");
+  }
+
+  @Test
   void a_minimal_adapter_is_accepted() {
     assertThat(AnnotatedSystem.of(Fine::new).variables()).containsExactly("count");
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks a nondeterministic class, and configurations in which a VIEW or SYMMETRY merges states. */
+/** Checks a nondeterministic class, and configurations in which a VIEW merges states. */
 class DiceTest {
   @TempDir
   private Path temp;
@@ -72,14 +72,15 @@ class DiceTest {
 
   @BeforeEach
   void writeSpec() throws IOException {
-    Files.write(temp.resolve("Dice.tla"), List.of("---- MODULE Dice ----", "EXTENDS Naturals, TLC", "CONSTANT Sides",
+    Files.write(temp.resolve("Dice.tla"), List.of("---- MODULE Dice ----", "EXTENDS Naturals", "CONSTANT Sides",
         "VARIABLES shown, count", "Init == shown \\in Sides /\\ count = 0", "Begin == shown = \"b\" /\\ count = 0",
         "Throw == count < 3 /\\ shown' \\in Sides /\\ count' = count + 1", "Next == Throw",
-        "Alike == Permutations(Sides)", "Count == count", "===="));
+        "Count == count", "===="));
   }
 
   private Conformance dice(String... config) throws IOException {
-    Path cfg = Files.write(temp.resolve("Dice.cfg"), List.of("NEXT Next", String.join("\n", config)));
+    Path cfg = Files.write(temp.resolve("Dice.cfg"), List.of("NEXT Next", "CHECK_DEADLOCK FALSE",
+        String.join("\n", config)));
     return Conformance.of(temp.resolve("Dice.tla"), cfg, DiceSpec.class, Die::new);
   }
 
@@ -100,10 +101,10 @@ class DiceTest {
   }
 
   @Test
-  void if_symmetry_reduction_removed_the_initial_state_of_the_class_then_the_error_explains_the_cause()
+  void if_a_view_removed_the_initial_state_of_the_class_then_the_error_explains_the_cause()
       throws IOException {
-    assertThatThrownBy(() -> dice("INIT Init", "CONSTANT Sides = {a, b}", "SYMMETRY Alike").check())
+    assertThatThrownBy(() -> dice("INIT Init", "CONSTANT Sides = {a, b}", "VIEW Count").check())
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("SYMMETRY", "@SpecInit");
+        .hasMessageContainingAll("VIEW", "@SpecInit");
   }
 }

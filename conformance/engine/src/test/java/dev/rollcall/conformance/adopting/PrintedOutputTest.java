@@ -29,6 +29,19 @@ class PrintedOutputTest {
   }
 
   @Test
+  void a_pass_names_its_bounds_and_what_it_left_out(@TempDir Path temp) throws IOException {
+    Path spec = Files.writeString(temp.resolve("FencedLock.tla"),
+        Files.readString(SPECS.resolve("FencedLock.tla")).replaceFirst("====", "Seen == vars\n===="));
+    Path config = Files.writeString(temp.resolve("Viewed.cfg"), Files.readString(CONFIG) + "VIEW Seen");
+    Conformance check = Conformance.of(spec, config, FencedLockSpec.class, FencedLock::new);
+
+    assertThat(outputOf(() -> check.without(Check.TORN_STEP).withoutProperties().check()))
+        .containsPattern("bounds: Clients = .*, VIEW Seen")
+        .contains("not checked: states that the VIEW merges", "not checked: store failures (skipped)",
+            "not checked: refusals of the environment's actions: Expire", "not checked: the model's properties");
+  }
+
+  @Test
   @Tag("slow")
   void a_slow_live_walk_shows_progress_and_counts_in_the_time() {
     Path spec = SPECS.resolve("FencedLock.tla");

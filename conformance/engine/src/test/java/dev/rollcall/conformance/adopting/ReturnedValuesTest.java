@@ -72,7 +72,7 @@ class ReturnedValuesTest {
     Path spec = Files.write(temp.resolve("Tickets.tla"), List.of("---- MODULE Tickets ----", "VARIABLE free",
         "Init == free = {1, 2}", "Draw(t) == t \\in free /\\ free' = free \\ {t}",
         "Next == \\E t \\in {1, 2} : Draw(t)", "===="));
-    Path cfg = Files.writeString(temp.resolve("Tickets.cfg"), "INIT Init NEXT Next");
+    Path cfg = Files.writeString(temp.resolve("Tickets.cfg"), "INIT Init NEXT Next CHECK_DEADLOCK FALSE");
     return Conformance.of(spec, cfg, adapter, () -> new Tickets(offset));
   }
 

@@ -187,7 +187,8 @@ class ShortestCounterexampleTest {
     Path spec = Files.write(temp.resolve("Ladder.tla"), List.of("---- MODULE Ladder ----", "EXTENDS Naturals",
         "VARIABLE rung", "Init == rung = 0", "Climb == rung < 5 /\\ rung' \\in IF rung = 0 THEN {1, 7} ELSE {rung + 1}",
         "Leap == rung \\in {0, 7} /\\ rung' = IF rung = 0 THEN 7 ELSE 4", "Next == Climb \\/ Leap", "===="));
-    TlcRun run = TlcRun.of(spec, Files.writeString(temp.resolve("Ladder.cfg"), "INIT Init NEXT Next")).withWorkers(1);
+    TlcRun run =
+        TlcRun.of(spec, Files.writeString(temp.resolve("Ladder.cfg"), "INIT Init NEXT Next CHECK_DEADLOCK FALSE"));
     ExplorableSystem.Factory ladders = AnnotatedSystem.of(LadderSpec.class, Ladder::new);
 
     Divergence asMet = Explorer.run(run, "Ladder", ladders, ExploreOptions.ALL, List.of()).divergence().orElseThrow();

@@ -272,7 +272,7 @@ class UnobservedTest {
 
   @Test
   void using_unobserved_variables_with_a_feature_that_does_not_support_them_is_an_error() {
-    assertRejected(Copied.class, "SYMMETRY or a VIEW", "VIEW Phase");
+    assertRejected(Copied.class, "with a VIEW", "VIEW Phase");
     assertRejected(OpenedByEnvironment.class, "some of the possible states allow this step and others do not");
     assertRejected(WithStore.class, "store failures cannot be injected");
     assertThatThrownBy(() -> game(Copied.class, Fault.NONE).withEverySuccessor().check())

@@ -1,8 +1,10 @@
 package dev.rollcall.conformance.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -133,9 +135,11 @@ class ModelStepsTest {
   }
 
   @Test
-  void steps_written_inline_in_the_next_state_relation_are_reported_as_not_checked() throws IOException {
-    assertThat(steps("A(1) \\/ (on' = {} /\\ UNCHANGED holder)").notChecked())
-        .contains("the refusals and choices of steps that are written in Next without a name");
+  void a_step_without_a_name_is_refused_only_if_it_changes_a_variable() throws IOException {
+    assertThatThrownBy(() -> steps("A(1) \\/ (holder = \"a\" /\\ on' = {} /\\ UNCHANGED holder)"))
+        .isInstanceOf(UnreplayableTraceException.class)
+        .hasMessageContainingAll("a step that changes on has no name", "line 8, col 18");
+    assertThat(asked(steps("A(1) \\/ UNCHANGED <<on, holder>>"))).containsExactly("A(x = 1)");
   }
 
   @Test

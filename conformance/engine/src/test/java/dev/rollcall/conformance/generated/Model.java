@@ -200,7 +200,7 @@ record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr>
     return new TreeMap<>(constants).entrySet().stream().map(constant -> constant.getKey()
         + (constant.getKey().equals("Zone") ? " <- Zones"
             : " = " + constant.getValue().toString().replaceAll("n\\d", quoted ? "\"$0\"" : "$0")))
-        .collect(joining("\n", "SPECIFICATION Spec\nCONSTANTS\n", "\n"));
+        .collect(joining("\n", "SPECIFICATION Spec\nCHECK_DEADLOCK FALSE\nCONSTANTS\n", "\n"));
   }
 
   @Override

@@ -9,6 +9,8 @@ import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +47,7 @@ class ModelCheckTest {
   }
 
   private ModelCheck.Result verdict(boolean liveness, ActionCount... coverage) {
-    return ModelCheck.compare(model(1, 9, liveness), passed(coverage));
+    return ModelCheck.compare(door.directory(), model(1, 9, liveness), passed(coverage));
   }
 
   @Test
@@ -74,9 +76,9 @@ class ModelCheckTest {
 
   @Test
   void the_depth_is_not_compared_when_tlc_has_several_workers() {
-    assertThat(ModelCheck.compare(model(1, 0, false), passed()).problems())
+    assertThat(ModelCheck.compare(door.directory(), model(1, 0, false), passed()).problems())
         .singleElement().asString().startsWith("depth: found 9, the manifest says 0");
-    assertThat(ModelCheck.compare(model(2, 0, false), passed()).problems()).isEmpty();
+    assertThat(ModelCheck.compare(door.directory(), model(2, 0, false), passed()).problems()).isEmpty();
   }
 
   @Test
@@ -102,10 +104,43 @@ class ModelCheckTest {
   }
 
   @Test
-  void a_model_check_reports_an_action_that_is_written_inline_in_the_next_state_relation() {
+  void a_model_check_accepts_a_step_without_a_name() {
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)",
         "Acquire(c) \\/ (c \\in holder /\\ holder' = {} /\\ UNCHANGED uses)");
-    assertThat(check().problems()).singleElement().asString().contains("has no name of its own");
+    door.replacing("models.json", "\"Release\": 12", "\"Next\": 12");
+    assertThat(check().problems()).isEmpty();
+  }
+
+  @Test
+  void a_deadlock_fails_a_model_and_names_the_file_that_can_allow_it() {
+    door.replacing("Small.cfg", "CHECK_DEADLOCK FALSE", "");
+    assertThat(check().problems()).containsExactly("no step is possible after 8 steps. If this deadlock is intended, "
+        + "add CHECK_DEADLOCK FALSE to " + door.file("Small.cfg"));
+  }
+
+  @Test
+  void the_deadlock_of_a_derived_configuration_names_its_block() throws IOException {
+    Files.createDirectory(door.file("configs"));
+    door.replacing("Small.cfg", "CHECK_DEADLOCK FALSE", "")
+        .with("configs/door.cfgs", "", "CONFIG Once EXTENDS Small", "  CONSTANTS MaxUses = 1")
+        .replacing("models.json", "\"Small.cfg\", \"set\": \"quick\", \"workers\"",
+            "\"Once.cfg\", \"set\": \"quick\", \"workers\"");
+    assertThat(check().problems()).singleElement().asString()
+        .endsWith("add CHECK_DEADLOCK FALSE to CONFIG Once in " + door.file("configs/door.cfgs") + ", line 2");
+  }
+
+  @Test
+  void a_pin_outlasts_allowing_a_deadlock_but_not_forbidding_it_again() throws IOException {
+    Pins.write(door.directory(), check());
+    assertThat(door.small().digestOf(door.directory())).isPresent();
+    door.replacing("Small.cfg", "CHECK_DEADLOCK FALSE", "");
+    assertThat(door.small().digestOf(door.directory())).isEmpty();
+
+    door.replacing("models.json", door.small().specHash(), door.small().specHash(door.directory()));
+    door.replacing("Small.cfg", "INVARIANTS", "CHECK_DEADLOCK FALSE\nINVARIANTS");
+    assertThat(door.small().isEdited(door.directory())).isFalse();
+    door.replacing("Small.cfg", "MaxUses = 2", "MaxUses = 3");
+    assertThat(door.small().isEdited(door.directory())).isTrue();
   }
 
   @Test

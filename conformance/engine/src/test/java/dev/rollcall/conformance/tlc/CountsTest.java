@@ -38,12 +38,12 @@ class CountsTest {
             new ActionCount("Release", 12, 8, false),
             new ActionCount("Steal", 0, 0, false));
     assertThat(result.neverTaken()).containsExactly("Steal");
-    assertThat(result.hasAnonymousAction()).isFalse();
+    assertThat(result.coverage()).noneMatch(ActionCount::anonymous);
   }
 
   @Test
   void an_unnamed_action_is_detected() {
-    assertThat(Tlc.check(Specs.counter("Anonymous")).hasAnonymousAction()).isTrue();
+    assertThat(Tlc.check(Specs.counter("Anonymous")).coverage()).anyMatch(ActionCount::anonymous);
   }
 
   @Test

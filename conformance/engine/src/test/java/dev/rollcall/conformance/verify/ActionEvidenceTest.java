@@ -21,7 +21,7 @@ class ActionEvidenceTest extends DoorVerification {
   void requireEvidence() {
     door.with("Stuck.tla", "---- MODULE Stuck ----", "EXTENDS Door",
         "StuckNext == \\E c \\in Clients : Acquire(c) \\/ (MaxUses = 0 /\\ Release(c))", "====")
-        .with("Stuck.cfg", "INIT Init NEXT StuckNext CONSTANTS Clients = {c1, c2} MaxUses = 2")
+        .with("Stuck.cfg", "INIT Init NEXT StuckNext CONSTANTS Clients = {c1, c2} MaxUses = 2", "CHECK_DEADLOCK FALSE")
         .replacing("models.json", "\"models\":", "\"actionsNeedEvidence\": true, \"exemptions\": [], \"models\":");
     addModel("'name': 'Stuck', 'module': 'Stuck', 'system': 'door', 'set': 'quick', 'liveness': true, "
         + "'distinct': 3, 'transitions': 2, 'depth': 2");

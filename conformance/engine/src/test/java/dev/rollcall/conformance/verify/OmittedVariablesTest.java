@@ -25,7 +25,7 @@ class OmittedVariablesTest extends DoorVerification {
   /** Adds a module with a model. */
   private void addModule(String name, String... lines) {
     door.with(name + ".tla", "---- MODULE " + name + " ----", String.join("\n", lines), "====")
-        .with(name + ".cfg", "SPECIFICATION Whole", "CONSTANTS Clients = {c1} MaxUses = 1")
+        .with(name + ".cfg", "SPECIFICATION Whole", "CONSTANTS Clients = {c1} MaxUses = 1", "CHECK_DEADLOCK FALSE")
         .replacing("models.json", "\"models\": [",
             "\"models\": [{\"name\": \"" + name + "\", \"module\": \"" + name + "\", \"system\": \"door\"},");
   }

@@ -29,7 +29,7 @@ class PortTest extends DoorVerification {
   }
 
   private static Systems asPort(ChildProcess program) {
-    Port.Contract contract = new Port.Contract(Set.of(), List.of(), Set.of(OPTIONAL), Map.of());
+    Port.Contract contract = new Port.Contract(Set.of(), List.of(), Set.of(OPTIONAL), Map.of(), false);
     return new Systems(
         Map.of("door", new Implementation(new Port("port", program, contract, command -> command), List.of())));
   }

@@ -55,12 +55,10 @@ public final class DefaultConfigurations {
 
   private static String copy(Path specDir, Manifest.Model model, Configurations configurations) {
     String text = configurations.text(model.cfg());
-    String copy = Configurations.COPY + model.name() + "\n\\* " + model.about() + "\n\\* Generated: see README.md.\n"
+    return Configurations.COPY + model.name() + "\n\\* " + model.about() + "\n\\* Generated: see README.md.\n"
         + text.stripTrailing() + "\n"
         + INHERITED.matcher(text).results().map(module -> module.group(1) + "Conclusion")
             .filter(name -> ModuleFiles.definition(specDir, model.module(), name).isPresent())
             .map(name -> "PROPERTY " + name + "\n").collect(Collectors.joining());
-    // Stock TLC checks for deadlock by default. The engine does not, because a model may stop at its bounds.
-    return ConfigFile.of(copy).keywords().contains("CHECK_DEADLOCK") ? copy : copy + "CHECK_DEADLOCK FALSE\n";
   }
 }

@@ -169,7 +169,8 @@ public final class ExportCommand implements Callable<Integer> {
   private int covering(Manifest manifest) throws IOException {
     Manifest.Model model = Workspace.model(manifest, kind.covering);
     return covering(workspace, model,
-        shown -> ModelCheck.runOf(workspace.specDir(), model, shown).withMessages(Workspace.messagePrinter()));
+        shown -> ModelCheck.runOf(workspace.specDir(), model, shown).withDeadlockCheck(false)
+            .withMessages(Workspace.messagePrinter()));
   }
 
   /** Writes traces that cover every transition of a user's own model, and returns the exit code. */

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.spec;
 
 import dev.rollcall.conformance.preflight.Preflight;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Range;
@@ -59,8 +60,14 @@ public final class PreflightCommand implements Callable<Integer> {
     } else if (!List.of(libraries.paths).stream().allMatch(Files::exists)) {
       throw new BadInputException("--library: a path does not exist, among " + List.of(libraries.paths));
     }
-    Preflight preflight = Preflight.of(TlcRun.of(spec, cfg).withLibrary(libraries.paths).withTimeLimit(time)
-        .withMessages(Workspace.messagePrinter()));
+    Preflight preflight;
+    try {
+      preflight = Preflight.of(TlcRun.of(spec, cfg).withLibrary(libraries.paths).withTimeLimit(time)
+          .withMessages(Workspace.messagePrinter()));
+    } catch (UnreplayableTraceException unusable) {
+      System.out.println(unusable.getMessage());
+      return Rollcall.VIOLATION;
+    }
     System.out.print(preflight.text());
     if (adapter != null && preflight.fits()) {
       write(preflight.adapter());

@@ -98,17 +98,17 @@ final class MembershipPort implements AutoCloseable {
   }
 
   private Port port() {
-    return new Port(exec.program(), program, contract(workspace.specDir()),
+    return new Port(exec.program(), program, contract(workspace.specDir(), program.variables()),
         subcommand -> own.command(subcommand, workspace) + exec.asArguments());
   }
 
   /** Each optional part is a module that extends ClusterMembership. */
-  static Port.Contract contract(Path specDir) {
+  static Port.Contract contract(Path specDir, Set<String> variables) {
     return new Port.Contract(ENVIRONMENT, List.of(
         new OptionalPart("twins", uses("MCTwins.tla", specDir)),
         new OptionalPart("clones", uses("ClonedMachines.tla", specDir)),
         new OptionalPart("mixed-clusters", uses("MCSettings.tla", specDir))),
-        Set.of(LONG_IDS), new MembershipFactory().assumptions());
+        Set.of(LONG_IDS), new MembershipFactory().assumptions(), Production.isOwnSystem(SYSTEM, variables));
   }
 
   private static Predicate<Manifest.Configured> uses(String module, Path specDir) {

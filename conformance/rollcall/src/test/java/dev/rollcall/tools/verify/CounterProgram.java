@@ -29,7 +29,9 @@ public final class CounterProgram {
       } else if (line.contains("\"perform\"")) {
         misbehave(fault, Path.of(args[1]));
         int n = line.contains("\"a\"") ? 0 : 1;
-        if (line.contains("\"Up\"") && (count[n] < max || fault.equals("unguarded"))) {
+        if (fault.equals("asymmetric") && n == 0 && count[0] < count[1]) {
+          refused = "\"refused\": \"behind\", ";
+        } else if (line.contains("\"Up\"") && (count[n] < max || fault.equals("unguarded"))) {
           count[n]++;
         } else if (line.contains("\"Clear\"") && count[n] == 2) {
           count[n] = fault.equals("wrong") ? 1 : 0;

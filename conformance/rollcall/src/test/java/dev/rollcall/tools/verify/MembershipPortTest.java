@@ -214,6 +214,7 @@ class MembershipPortTest {
   }
 
   private static boolean needsNoOptionalPart(Manifest.Configured entry) {
-    return MembershipPort.contract(SPEC).optionalParts().stream().noneMatch(part -> part.isNeededBy().test(entry));
+    return MembershipPort.contract(SPEC, Set.of()).optionalParts().stream()
+        .noneMatch(part -> part.isNeededBy().test(entry));
   }
 }

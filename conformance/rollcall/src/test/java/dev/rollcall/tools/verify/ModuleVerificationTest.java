@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code verify --spec FILE.tla}, and what {@code check} says about deadlocks and missing modules. */
+/** Tests {@code verify --spec FILE.tla}, and the other commands that check a user's own specification. */
 @Tag("slow")
 class ModuleVerificationTest {
   @TempDir
@@ -156,13 +157,47 @@ class ModuleVerificationTest {
   }
 
   @Test
-  void a_program_that_passes_under_symmetry_gets_a_warning() throws IOException {
+  void a_program_is_explored_without_the_symmetry() throws IOException {
+    addSymmetry();
+
+    assertThat(run(0, "verify")).contains("bounds: Names = {a, b}, Max = 2, SYMMETRY Alike");
+    assertThat(run(0, "verify", "--exec", program("none"))).contains("9 of 9 states").doesNotContain("SYMMETRY Alike");
+    assertThat(run(1, "verify", "--exec", program("asymmetric"))).contains("Up(n = a)");
+  }
+
+  @Test
+  void a_program_is_explored_without_the_symmetry_of_a_listed_model_whose_system_is_named_like_one_of_rollcall()
+      throws IOException {
+    addSymmetry();
+    useManifest("locks");
+
+    assertThat(run(0, "check", "--pin", "Counter")).contains("6 distinct states");
+    assertThat(run(0, "explore", "Counter", "--exec", program("none"))).contains("9 of 9 states");
+    assertThat(run(1, "explore", "Counter", "--exec", program("asymmetric"))).contains("Up(n = a)");
+  }
+
+  private void addSymmetry() throws IOException {
     edit("Naturals", "Naturals, TLC");
     edit("====", "Alike == Permutations(Names)\n====");
     Files.writeString(spec.resolveSibling("Counter.cfg"), CounterFiles.config(2).replace("\"", "") + "SYMMETRY Alike");
+  }
 
-    assertThat(run(0, "verify")).doesNotContain("warning");
-    assertThat(run(0, "verify", "--exec", program("none"))).contains("warning: Counter: under SYMMETRY");
+  /** Lists the model in a manifest, whose directory the later commands get as their specification. */
+  private void useManifest(String system) throws IOException {
+    Files.writeString(spec.resolveSibling("models.json"), """
+        {"models": [{"name": "Counter", "module": "Counter", "system": "%s"}]}""".formatted(system));
+    spec = temp.resolve("spec");
+  }
+
+  @Test
+  void a_step_without_a_name_is_refused_only_where_a_program_is_checked() throws IOException {
+    edit("\\/ Clear(n)", "\\/ (count[n] = 2 /\\ count' = [count EXCEPT ![n] = 0])");
+    run(0, "verify");
+
+    String traces = out.resolve("traces/covering-Counter").toString();
+    assertThat(List.of(run(2, "replay", traces, "--exec", program("none")), run(2, "verify", "--exec", program("none")),
+        CommandRun.of("preflight", spec.toString(), spec.resolveSibling("Counter.cfg").toString()).out()))
+        .allSatisfy(text -> assertThat(text).contains("a step that changes count has no name", "line 12"));
   }
 
   @Test
@@ -205,14 +240,38 @@ class ModuleVerificationTest {
   }
 
   @Test
-  void check_warns_of_a_deadlock_that_the_configuration_does_not_mention() throws IOException {
-    assertThat(run(0, "check")).doesNotContain("deadlock");
-    configure(1, "");
-    assertThat(run(0, "check")).contains("ok   Counter: 4 distinct states", "warning: deadlock: no step is possible");
+  void a_deadlock_fails_check_and_explore_unless_the_configuration_allows_it() throws IOException {
     configure(1, "CHECK_DEADLOCK FALSE");
-    assertThat(run(0, "check")).doesNotContain("warning");
-    configure(1, "CHECK_DEADLOCK TRUE");
-    assertThat(run(1, "check")).doesNotContain("warning");
+    run(0, "check");
+
+    configure(1, "");
+    String advice = "add CHECK_DEADLOCK FALSE to " + spec.resolveSibling("Counter.cfg");
+    List<String> outputs = new ArrayList<>(List.of(run(1, "check"), run(1, "explore", "--exec", program("none")),
+        run(1, "check", "--distributed", "--port", "0", "--local-workers", "1")));
+    useManifest("counter");
+    outputs.addAll(List.of(run(1, "check"), run(1, "explore", "Counter", "--exec", program("none"))));
+    assertThat(outputs)
+        .allSatisfy(text -> assertThat(text).contains("no step is possible after 2 steps", advice, "2  Up(n = "));
+  }
+
+  @Test
+  void options_that_would_leave_a_named_check_undone_are_refused() throws IOException {
+    Path blind = Files.writeString(temp.resolve("blind.sh"),
+        "while read r; do echo '{\"unobserved\": [\"count\"], \"state\": {}}'; done");
+    assertThat(run(2, "explore", "--strict-choices", "--exec", "sh \"" + blind + '"'))
+        .contains("--strict-choices cannot be checked without observing count");
+
+    useManifest("counter");
+    assertThat(run(2, "check", "--max-states", "5")).contains("--max-states has no effect");
+    assertThat(run(2, "check", "--list", "--print-cfg", "Counter")).contains("--print-cfg has no effect");
+    assertThat(run(2, "check", "--print-cfg", "Counter", "--pin")).contains("check nothing");
+    assertThat(run(2, "explore", "--list", "Counter")).contains("--list checks nothing");
+    assertThat(run(2, "explore", "--exec-timeout", "5s")).contains("--exec-timeout needs --exec");
+
+    Files.writeString(spec.resolve("models.json"), """
+        {"models": [{"name": "Counter", "module": "Counter", "system": "counter", "set": "full"}]}""");
+    assertThat(run(2, "check")).contains("has no standard model");
+    assertThat(run(2, "explore")).contains("no standard model");
   }
 
   @Test
@@ -224,10 +283,12 @@ class ModuleVerificationTest {
   }
 
   @Test
-  void a_model_with_a_view_is_verified_without_an_export() throws IOException {
+  void a_model_with_a_view_is_verified_without_an_export_and_the_verdict_names_it() throws IOException {
     edit("====", "Seen == count\n====");
     configure(2, "VIEW Seen");
-    assertThat(run(0, "verify")).contains("export not run: the model has a SYMMETRY or a VIEW");
+    assertThat(run(0, "verify", "--exec", program("none")))
+        .contains("export not run: the model has a SYMMETRY or a VIEW", "Max = 2, VIEW Seen");
+    assertThat(verdict().notRun().toString()).contains("states that the VIEW merges");
   }
 
   @Test

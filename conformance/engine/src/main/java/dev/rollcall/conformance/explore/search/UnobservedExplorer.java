@@ -110,7 +110,7 @@ public final class UnobservedExplorer {
     }
   }
 
-  /** Throws if the unobserved variables are declared incorrectly, or if the model has SYMMETRY or a VIEW. */
+  /** Throws if the unobserved variables are declared incorrectly, or if the model has a VIEW. */
   public static void validate(SystemUnderTest.Factory factory, SpecInfo spec) {
     Set<String> shown = new TreeSet<>(spec.variables());
     for (String name : new TreeSet<>(factory.unobserved())) {
@@ -124,7 +124,7 @@ public final class UnobservedExplorer {
     StepCheck.checkVariables(shown, factory);
     if (spec.lacksStates()) {
       throw new UnreplayableTraceException(
-          "variables cannot be left unobserved with SYMMETRY or a VIEW, under which TLC"
+          "variables cannot be left unobserved with a VIEW, under which TLC"
               + " leaves out states that may be possible. Remove it from the configuration");
     }
   }

@@ -47,9 +47,10 @@ public final class Port implements ExplorableSystem.Factory {
    * @param optionalWitnesses the witnesses that are skipped if the program fails to {@code reset} itself with their
    *     constants
    * @param assumptions see {@link ExplorableSystem.Factory#assumptions}; they are never checked on a port
+   * @param keepsSymmetry whether the models are Rollcall's own, so that the port is explored under their SYMMETRY
    */
   public record Contract(Set<String> environment, List<OptionalPart> optionalParts, Set<String> optionalWitnesses,
-      Map<String, String> assumptions) {}
+      Map<String, String> assumptions, boolean keepsSymmetry) {}
 
   /**
    * A part of the specification that is checked only if the port declares it.
@@ -114,6 +115,10 @@ public final class Port implements ExplorableSystem.Factory {
 
   public String name() {
     return name;
+  }
+
+  public boolean keepsSymmetry() {
+    return contract.keepsSymmetry();
   }
 
   public String command(String subcommand) {
@@ -187,7 +192,8 @@ public final class Port implements ExplorableSystem.Factory {
     if (impossibleChecks().containsKey(Check.HIDDEN_STATE)) {
       rows.add(new Verdict.NotRun("the check of hidden state", "the port has no snapshots"));
     }
-    if (explored.stream().anyMatch(model -> model.config(specDir).keywords().contains("SYMMETRY"))) {
+    if (keepsSymmetry()
+        && explored.stream().anyMatch(model -> model.config(specDir).keywords().contains("SYMMETRY"))) {
       rows.add(new Verdict.NotRun("symmetric states", "under SYMMETRY, a fault for one particular value can pass"));
     }
     rows.add(new Verdict.NotRun("proofs, liveness, mutants, store failures and simulation",
