@@ -229,7 +229,7 @@ class ConformanceTestsTest {
         .hasMessageContaining("Max");
     Conformance violated = of("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0));
     assertThatThrownBy(() -> ConformanceTests.perTrace(violated)).hasMessageContaining("Low is violated");
-    Conformance empty = of("Max = 0", () -> new Level(0, 0, 0));
+    Conformance empty = of("Max = 0 CHECK_DEADLOCK FALSE", () -> new Level(0, 0, 0));
     assertThatThrownBy(() -> ConformanceTests.perTrace(empty)).hasMessageContaining("has no step");
   }
 

@@ -46,9 +46,9 @@ class AdapterErrorsTest {
   void a_second_store_is_an_error_because_no_failure_would_be_injected_into_it() {
     assertHasErrors(new Object() {
       @SpecStore
-      final StoreFailures first = new StoreFailures();
+      final StoreFailures first = new StoreFailures(RuntimeException::new, RuntimeException::new, RuntimeException::new);
       @SpecStore
-      final StoreFailures second = new StoreFailures();
+      final StoreFailures second = first;
     }, "there is another @SpecStore", "second");
   }
 

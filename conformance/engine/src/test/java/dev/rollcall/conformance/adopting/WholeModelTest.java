@@ -134,7 +134,7 @@ class WholeModelTest {
 
   @Test
   void a_relation_without_any_name_is_refused_with_advice_for_a_single_action() throws IOException {
-    assertThatThrownBy(check("IF IsFree THEN holders' = Clients ELSE holders' = {}", "", "nobody")::check)
+    assertThatThrownBy(check("IF holders = {} THEN holders' = Clients ELSE holders' = {}", "", "nobody")::check)
         .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining("`Next == Action`");
   }
 }

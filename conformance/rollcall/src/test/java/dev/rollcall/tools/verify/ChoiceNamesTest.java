@@ -38,7 +38,7 @@ class ChoiceNamesTest {
 
   private CommandRun explore(String actions, String... options) throws IOException {
     Path spec = Files.writeString(temp.resolve("Baton.tla"), SPEC.formatted(actions));
-    Files.writeString(temp.resolve("Baton.cfg"), "SPECIFICATION Spec");
+    Files.writeString(temp.resolve("Baton.cfg"), "SPECIFICATION Spec CHECK_DEADLOCK FALSE");
     String child = "sh " + Files.writeString(temp.resolve("child.sh"), CHILD);
     return CommandRun.of(Stream.concat(
         Stream.of("explore", "--spec", spec.toString(), "--out", temp.resolve("out").toString(), "--exec", child),

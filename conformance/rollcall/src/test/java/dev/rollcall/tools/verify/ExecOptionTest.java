@@ -90,7 +90,8 @@ class ExecOptionTest {
 
   @Test
   void explore_fails_if_an_action_never_occurs_unless_the_rare_option_exempts_that_action() throws IOException {
-    String cfg = Files.writeString(temp.resolve("One.cfg"), CounterFiles.config(1)).toString();
+    String cfg = Files.writeString(temp.resolve("One.cfg"), CounterFiles.config(1) + "CHECK_DEADLOCK FALSE")
+        .toString();
 
     CommandRun run = run("explore", "none", "--cfg", cfg);
 
@@ -104,7 +105,7 @@ class ExecOptionTest {
 
   @Test
   void explore_fails_if_the_model_has_no_transitions() throws IOException {
-    Files.writeString(spec.resolveSibling("Counter.cfg"), CounterFiles.config(0));
+    Files.writeString(spec.resolveSibling("Counter.cfg"), CounterFiles.config(0) + "CHECK_DEADLOCK FALSE");
 
     CommandRun run = run("explore", "none", "--rare", "Up,Clear");
 

@@ -70,6 +70,13 @@ class OtherLanguagesTest {
   }
 
   @Test
+  void a_port_is_explored_under_the_symmetry_of_a_model_of_rollcall() throws IOException, InterruptedException {
+    String spec = TinyModel.write(temp.resolve("tla")).toString();
+    assertRun(python("explore", PYTHON, "Tiny", "--spec", spec), 0, "ok   Tiny: 29 of 29 states",
+        "not checked: states that the SYMMETRY merges");
+  }
+
+  @Test
   void the_rust_example_conforms_to_its_specification() throws IOException, InterruptedException {
     assertRun(rust(RUST), 0, "ok   FencedLock: 227 of 227 states, 710 steps performed, 732 refused");
   }

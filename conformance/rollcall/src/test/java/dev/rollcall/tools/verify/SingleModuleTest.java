@@ -117,7 +117,7 @@ class SingleModuleTest {
   @Test
   void an_action_keeps_its_name_in_the_output_when_it_is_conjoined_with_a_condition() throws IOException {
     write("spec/Ring.tla", RING.replaceFirst("Next == .*", "Tick == x' = x + 1\nNext == Tick /\\\\ x' <= Max"));
-    configure("");
+    configure("CHECK_DEADLOCK FALSE");
 
     expect(run("check"), 0, "4 distinct states", "Tick  3");
   }
