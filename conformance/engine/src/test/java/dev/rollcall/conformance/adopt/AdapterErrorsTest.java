@@ -46,7 +46,8 @@ class AdapterErrorsTest {
   void a_second_store_is_an_error_because_no_failure_would_be_injected_into_it() {
     assertHasErrors(new Object() {
       @SpecStore
-      final StoreFailures first = new StoreFailures(RuntimeException::new, RuntimeException::new, RuntimeException::new);
+      final StoreFailures first =
+          new StoreFailures(RuntimeException::new, RuntimeException::new, RuntimeException::new);
       @SpecStore
       final StoreFailures second = first;
     }, "there is another @SpecStore", "second");

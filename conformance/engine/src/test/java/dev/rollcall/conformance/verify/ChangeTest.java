@@ -183,7 +183,8 @@ class ChangeTest extends DoorVerification {
   void a_step_without_a_name_is_not_taken_for_an_action_without_a_class() throws Exception {
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)",
         "Acquire(c) \\/ Release(c) \\/ (holder' = {} /\\ uses' = uses)");
-    assertThat(refused(CORRECT, true).text()).contains("a step that changes holder has no name").doesNotContain("no class");
+    assertThat(refused(CORRECT, true).text()).contains("a step that changes holder has no name")
+        .doesNotContain("no class");
   }
 
   @Test

@@ -72,8 +72,10 @@ class OtherLanguagesTest {
   @Test
   void a_port_is_explored_under_the_symmetry_of_a_model_of_rollcall() throws IOException, InterruptedException {
     String spec = TinyModel.write(temp.resolve("tla")).toString();
-    assertRun(python("explore", PYTHON, "Tiny", "--spec", spec), 0, "ok   Tiny: 29 of 29 states",
-        "not checked: states that the SYMMETRY merges");
+    assumeInstalled("python3");
+    CommandRun run = CommandRun.of("explore", "Tiny", "--spec", spec, "--out", temp.toString(), "--exec",
+        "python3 \"" + PYTHON + '"', "--exec-timeout", "5m");
+    assertRun(run, 0, "ok   Tiny: 29 of 29 states", "not checked: states that the SYMMETRY merges");
   }
 
   @Test
