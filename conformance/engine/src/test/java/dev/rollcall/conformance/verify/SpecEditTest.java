@@ -164,7 +164,7 @@ class SpecEditTest extends DoorVerification {
     Pins.write(door.directory(), ModelCheck.run(door.directory(), door.small(), any -> {}));
     assertThat(verifyOnly("door").messages()).as("with a model that was pinned after the edit").isEmpty();
 
-    door.replacing("Empty.cfg", "CONSTRAINT IsEmpty", "");
+    door.replacing("Empty.cfg", "CONSTRAINT IsEmpty", "CHECK_DEADLOCK FALSE");
     Verdict seen = verifyOnly("Empty");
     assertThat(seen.answer().kind()).isEqualTo("changed");
     assertThat(seen.messages()).isEmpty();
