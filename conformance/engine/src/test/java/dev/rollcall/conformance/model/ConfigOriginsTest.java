@@ -51,6 +51,20 @@ class ConfigOriginsTest {
   }
 
   @Test
+  void a_refusal_names_the_part_that_has_the_entry() {
+    door.replacing("configs/door.cfgs", "INVARIANT UsesAreLimited", "PROPERTY UsesAreLimited");
+    assertThat(error()).startsWith("configs/door.cfgs, line 7: ").contains("state predicate under PROPERTY");
+  }
+
+  @Test
+  void a_constraint_that_leaves_no_fair_behaviour_is_reported_at_its_line() {
+    door.replacing("Door.tla", "Next ==", "Unused == uses = 0\nEnds == <>(uses = 7)\nNext ==")
+        .replacing("Door.tla", "[][Next]_vars", "[][Next]_vars /\\ WF_vars(Next)")
+        .replacing("configs/door.cfgs", "INVARIANT UsesAreLimited", "CONSTRAINT Unused\n  PROPERTY Ends");
+    assertThat(error()).startsWith("configs/door.cfgs, line 7: ").contains("no fair behaviour");
+  }
+
+  @Test
   void a_missing_constant_is_reported_at_the_head_of_the_configuration() {
     door.replacing("configs/door.cfgs", "WITHOUT UsesAreLimited", "WITHOUT MaxUses");
     assertThat(error()).startsWith("configs/door.cfgs, line 4: ").contains("MaxUses");

@@ -31,8 +31,8 @@ record ConstrainedLiveness(TlcRun run, LoadedSpec spec, Recorder recorder) {
     recorder.enterPhase("searching for a fair behaviour within " + bound);
     Outcome ofFalse = Tlc.check(checkingFalse().withCancellation(isStopped)).outcome();
     if (ofFalse instanceof Outcome.Passed) {
-      return LoadedSpec.errorAt(run, constraints::contains, "no fair behaviour stays within " + bound
-          + ", so every temporal property would pass, even <>FALSE. Bound the model by guards in its actions instead");
+      return run.atOrigin(LoadedSpec.errorAt(run, constraints::contains, "no fair behaviour stays within " + bound
+          + ", so every temporal property would pass, even <>FALSE. Bound the model by guards in its actions instead"));
     } else if (ofFalse instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.TEMPORAL) {
       recorder.report(TlcMessage.warning("liveness holds only within " + bound + ". The temporal properties were not "
           + "checked on behaviours that go beyond. To check all, bound the model by guards in its actions instead"));
