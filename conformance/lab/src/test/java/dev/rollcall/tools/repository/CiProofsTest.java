@@ -23,7 +23,8 @@ class CiProofsTest {
 
   @Test
   void a_step_fails_if_the_proofs_did_not_run() throws Exception {
-    assertThat(runQuickStep(Verdict.NotRun.ofProof("Lock", "no Z3"), 1)).contains("needs the proofs, which did not run");
+    assertThat(runQuickStep(Verdict.NotRun.ofProof("Lock", "no Z3"), 1))
+        .contains("needs the proofs, which did not run");
   }
 
   @Test

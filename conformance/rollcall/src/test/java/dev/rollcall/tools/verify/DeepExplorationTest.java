@@ -89,7 +89,8 @@ class DeepExplorationTest {
 
   @Test
   void the_deep_models_list_only_properties_that_can_be_checked_without_tlc() throws IOException {
-    CommandRun run = CommandRun.of("verify", "--deep", "--minutes", "1", "--spec=" + withSmallBounds(), "--out=" + temp);
+    CommandRun run =
+        CommandRun.of("verify", "--deep", "--minutes", "1", "--spec=" + withSmallBounds(), "--out=" + temp);
 
     assertThat(run.exit()).as(run.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(run.out()).contains("ok   HigherBounds", "ok   FourNodes");
