@@ -115,7 +115,8 @@ class ExplorerTest {
 
   @Test
   void an_exception_is_blamed_on_an_unknown_outcome_only_if_it_needs_one() {
-    assertThat(report(divergence(Flaw.THROWS_IN_DOUBT))).contains("Injected failure: UNKNOWN_");
+    assertThat(report(divergence(Flaw.THROWS_IN_DOUBT))).contains("Injected failure: UNKNOWN_")
+        .doesNotContain("forbids", "disabled in the spec");
     assertThat(report(divergence(Flaw.THROWS))).doesNotContain("Injected failure")
         .contains("This happens in Acquire(c = c2), if it follows Acquire(c = c1).");
   }
