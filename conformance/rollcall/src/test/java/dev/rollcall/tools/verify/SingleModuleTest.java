@@ -293,6 +293,30 @@ class SingleModuleTest {
   }
 
   @Test
+  void the_trace_of_a_failure_does_not_blame_a_corrected_program_for_another_allowed_result() throws IOException {
+    write("spec/Ring.tla", """
+        ---- MODULE Ring ----
+        VARIABLE x
+        Pick == x = 0 /\\ x' \\in {1, 2}
+        Drop == x # 0 /\\ x' = 0
+        Spec == x = 0 /\\ [][Pick \\/ Drop]_x
+        ====
+        """);
+    configure("");
+    String child = "sh " + write("child.sh", """
+        while read -r r; do a=; case $r$x in
+          *reset* | *Drop*[1-9]) x=0 ;; *Pick*0) x=$1 ;; *perform*) a='"refused":"no",' ;;
+        esac; echo "{$a\\"state\\":{\\"x\\":$x}}"; done
+        """);
+    Path failure = temp.resolve("out/failures/explored-Ring.itf.json");
+
+    expect(run("explore", "--exec", child + " 3"), 1, "DIVERGED");
+    expect(run("replay", "--exec", child + " 3", failure), 1, "DIVERGED");
+    assertThat(Stream.of(" 1", " 2").map(result -> run("replay", "--exec", child + result, failure).exit()))
+        .containsExactlyInAnyOrder(0, 2);
+  }
+
+  @Test
   void every_command_accepts_a_latin_1_comment() throws IOException {
     Files.writeString(spec, RING.replace("Max ==", "\\* café\nMax =="), StandardCharsets.ISO_8859_1);
     Files.writeString(write("spec/Ring.cfg", "\uFEFFSPECIFICATION Spec INVARIANT NotFive\n"), "\\* café\n",
