@@ -58,7 +58,7 @@ class ConfigOriginsTest {
 
   @Test
   void a_constraint_that_leaves_no_fair_behaviour_is_reported_at_its_line() {
-    door.replacing("Door.tla", "Next ==", "Unused == uses = 0\nEnds == <>(uses = 7)\nNext ==")
+    door.replacing("Door.tla", "Next ==", "Unused == holder = {}\nEnds == <>(holder # {})\nNext ==")
         .replacing("Door.tla", "[][Next]_vars", "[][Next]_vars /\\ WF_vars(Next)")
         .replacing("configs/door.cfgs", "INVARIANT UsesAreLimited", "CONSTRAINT Unused\n  PROPERTY Ends");
     assertThat(error()).startsWith("configs/door.cfgs, line 7: ").contains("no fair behaviour");

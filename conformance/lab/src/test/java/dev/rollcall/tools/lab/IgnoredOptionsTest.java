@@ -26,7 +26,6 @@ class IgnoredOptionsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       verify NONE                               | --minutes 1          | without --deep
-      verify NONE                               | --exec-timeout 1s    | without --exec
       verify NONE                               | --max-states 10      | without --spec FILE.tla
       verify NONE --deep                        | --store memory       | with --deep
       verify NONE --deep                        | --every-transition   | with --deep

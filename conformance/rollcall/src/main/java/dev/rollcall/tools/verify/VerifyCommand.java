@@ -205,6 +205,7 @@ final class VerifyCommand implements Callable<Integer> {
     Optional<TlcRun> own = module.own.model(workspace.spec(),
         set.quick || set.full || set.deep || accept || watch || !store.isEmbedded(),
         "--quick, --full, --deep, --accept, --watch or --store fdb");
+    module.exec.refuse("--exec-timeout", false);
     module.exec.refuse("--rare", false);
     module.exec.refuse("--strict-choices", false);
     if (own.isPresent()) {
@@ -252,9 +253,6 @@ final class VerifyCommand implements Callable<Integer> {
   }
 
   private void refuseIgnoredOptions(Subject subject) {
-    if (!module.exec.isGiven()) {
-      Options.refuse(command, "without --exec", "--exec-timeout");
-    }
     if (set.deep) {
       Options.refuse(command, "with --deep", "--store", "--every-transition", "--seed", "--traces");
     } else {

@@ -314,6 +314,7 @@ class ModuleVerificationTest {
   void options_for_the_other_kind_of_specification_are_refused() {
     assertThat(run(2, "verify", "--accept")).contains("with --spec FILE.tla, give no --quick");
     assertThat(run(2, "verify", "--rare", "Up")).contains("--rare needs --exec");
+    assertThat(run(2, "verify", "--exec-timeout", "5s")).contains("--exec-timeout needs --exec");
     assertThat(CommandRun.of("verify", "--exec", "program").err()).contains("add --spec FILE.tla");
   }
 
