@@ -120,6 +120,14 @@ class SkippedTracesTest {
   }
 
   @Test
+  void a_trace_of_a_model_that_is_not_listed_is_refused() throws IOException {
+    Files.writeString(temp.resolve("models.json"), "{}");
+
+    assertThatThrownBy(() -> run(ConformanceTests.perTrace(List.of(trace), FACTORY, temp)))
+        .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining("has no model Once");
+  }
+
+  @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "not run: the child is a shell script")
   void a_trace_must_be_current_for_a_child_process_that_has_its_model() throws IOException {
     List<String> program = List.of("sh", "-c", """

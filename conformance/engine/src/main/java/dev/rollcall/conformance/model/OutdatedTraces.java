@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * trace is compared only with the model that it names, and only if it has a {@link SpecHash}. Thread-safe.
  */
 public final class OutdatedTraces {
+  private static final String TO_KEEP =
+      "To keep a trace as a test of its own, remove \"" + SpecHash.NOTE + "\" from its \"#meta\"";
+
   private final Function<TraceHeader, Stream<TlcRun>> models;
   private final Map<List<String>, Boolean> hasModel = new ConcurrentHashMap<>();
 
@@ -51,18 +54,37 @@ public final class OutdatedTraces {
   }
 
   /**
-   * Checks a trace.
+   * Checks a trace against a specification that the user has named.
    *
-   * @return false if the trace has a hash, but its model is unknown
-   * @throws UnreplayableTraceException if it is outdated
+   * @throws UnreplayableTraceException if it is outdated, or has the hash of a model that cannot be found
    */
-  public boolean requireCurrent(TraceSource trace) throws IOException {
+  public void requireKnownAndCurrent(TraceSource trace) throws IOException {
     try (TraceStream stream = trace.open()) {
-      return requireCurrent(stream.header(), trace.name());
+      TraceHeader header = stream.header();
+      if (!requireCurrent(header, trace.name())) {
+        throw new UnreplayableTraceException(trace.name() + " may be outdated: the given specification has no model "
+            + header.model() + " of the module " + header.module() + ". Give that model's configuration, or list it in "
+            + Manifest.FILE + ". " + TO_KEEP);
+      }
     }
   }
 
-  /** Like {@link #requireCurrent(TraceSource)}, for a trace that is already open. */
+  /**
+   * Checks a trace, if its model is known.
+   *
+   * @throws UnreplayableTraceException if it is outdated
+   */
+  public void requireCurrent(TraceSource trace) throws IOException {
+    try (TraceStream stream = trace.open()) {
+      requireCurrent(stream.header(), trace.name());
+    }
+  }
+
+  /**
+   * Like {@link #requireCurrent(TraceSource)}, for a trace that is already open.
+   *
+   * @return false if the trace has a hash, but its model is unknown
+   */
   public boolean requireCurrent(TraceHeader header, String name) {
     String hash = header.notes().get(SpecHash.NOTE);
     return hash == null || hasModel.computeIfAbsent(List.of(header.module(), header.model(), hash), any -> {
@@ -85,7 +107,7 @@ public final class OutdatedTraces {
   private static UnreplayableTraceException outdated(String trace, TlcRun now, String model) {
     return new UnreplayableTraceException(trace + " is outdated: " + now.specDir().resolve(now.rootModule() + ".tla")
         + ", a module that it uses, or the configuration of model " + model + " has changed since the export. Moving a"
-        + " formula to another column also counts. Export the traces again, and delete the old ones that remain. To"
-        + " keep one as a test of its own, remove \"" + SpecHash.NOTE + "\" from its \"#meta\"");
+        + " formula to another column also counts. Export the traces again, and delete the old ones that remain. "
+        + TO_KEEP);
   }
 }

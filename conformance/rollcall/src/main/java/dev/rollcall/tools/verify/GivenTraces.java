@@ -1,7 +1,5 @@
 package dev.rollcall.tools.verify;
 
-import static dev.rollcall.conformance.report.TextLayout.count;
-
 import dev.rollcall.conformance.model.DumpResolver;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.OutdatedTraces;
@@ -112,21 +110,18 @@ final class GivenTraces {
             ". Give a variable, or a path as a divergence prints it, such as accounts[alice].log")));
   }
 
-  /** Refuses outdated traces. Names the first trace whose model the given specification does not have. */
+  /** Refuses outdated traces. With {@code --spec}, also refuses those whose model cannot be found there. */
   void requireCurrent(List<TraceSource> traces) throws IOException {
     Optional<TlcRun> model = own.model(workspace.spec());
     boolean hasManifest = Files.exists(workspace.spec().resolve(Manifest.FILE));
     OutdatedTraces outdated =
         hasManifest ? OutdatedTraces.ofManifest(workspace.spec()) : OutdatedTraces.of(header -> model);
-    List<String> ofOtherModels = new ArrayList<>();
     for (TraceSource trace : traces) {
-      if (!outdated.requireCurrent(trace)) {
-        ofOtherModels.add(trace.name());
+      if (workspace.isSpecGiven()) {
+        outdated.requireKnownAndCurrent(trace);
+      } else {
+        outdated.requireCurrent(trace);
       }
-    }
-    if (!ofOtherModels.isEmpty() && workspace.isSpecGiven()) {
-      System.out.println("--   not checked for being outdated: " + count(ofOtherModels.size(), "trace") + " of a model "
-          + "that " + workspace.spec() + " does not have, such as " + ofOtherModels.get(0));
     }
   }
 

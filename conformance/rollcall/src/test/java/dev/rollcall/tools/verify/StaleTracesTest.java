@@ -58,8 +58,11 @@ class StaleTracesTest {
 
     edit(spec, "Next ==", "\\* The only step.\nNext ==");
     assertThat(run(0, spec, replay)).doesNotContain("outdated");
-    Files.delete(other);
-    assertThat(run(0, spec, replay)).contains("not checked for being outdated: 1 trace", "covering-Other");
+    Path moved = Files.move(other, Files.createDirectory(temp.resolve("configs")).resolve("Other.cfg"));
+    Path ofOther = TraceFiles.in(temp.resolve("traces/covering-Other")).get(0);
+    assertThat(run(2, spec, replay)).contains(ofOther + " may be outdated", "no model Other of the module Once");
+    run(0, spec, "replay", "--exec", child, "--cfg", moved, ofOther);
+    Files.delete(ofOther);
     edit(spec, "x' = 1", "x' = 2");
     Path exported = TraceFiles.in(temp.resolve("traces/covering-Once")).get(0);
     assertThat(run(2, spec, replay)).contains(exported + " is outdated: " + spec, "Moving a formula", ADVICE);
