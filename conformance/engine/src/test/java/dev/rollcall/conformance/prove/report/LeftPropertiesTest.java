@@ -100,6 +100,12 @@ class LeftPropertiesTest {
   }
 
   @Test
+  void a_refusal_of_the_model_names_its_line() {
+    assertThatThrownBy(() -> Proofs.prove(spec(), cfg("PROPERTY Counted")))
+        .hasMessageStartingWith("Seats.cfg, line 1: Counted is a state predicate");
+  }
+
+  @Test
   void inference_fails_if_an_invariant_stays_unproved() {
     assertThatThrownBy(() -> Proofs.infer(spec(), cfg("Recursive"))).isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("Recursive is not proved", "move it from " + temp.resolve("Seats.cfg"));
