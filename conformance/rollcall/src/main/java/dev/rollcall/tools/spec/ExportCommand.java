@@ -188,7 +188,8 @@ public final class ExportCommand implements Callable<Integer> {
     if ((isOwn && result.outcome() instanceof Outcome.SpecError) || NoStates.isCauseOf(result.outcome())) {
       throw new BadInputException(ModelCheck.describe(result.outcome()));
     } else if (!result.passed()) {
-      System.out.println("FAIL " + name + ": " + ModelCheck.describe(result.outcome()));
+      System.out.println("FAIL " + name + ": " + ModelCheck.describe(result.outcome())
+          + "; the command check shows the trace");
       return Rollcall.VIOLATION;
     } else if (result.coverage().stream().allMatch(action -> action.taken() == 0)) {
       throw new BadInputException(name + " has no step, so there is nothing to cover; check its CONSTANTS and "

@@ -64,7 +64,7 @@ final class MembershipPort implements AutoCloseable {
   static void requireApplicable(ExecOptions exec, List<String> names, Workspace workspace) {
     if (names.isEmpty() || !names.stream().allMatch(name -> isOfMembership(name, workspace.manifest()))) {
       throw new BadInputException("--exec needs the specification of the program: name " + SYSTEM
-          + " or its models for a port of it, or add --spec FILE.tla");
+          + " or its models for a port of it, or add --spec FILE.tla. With a manifest of your own, use explore");
     }
     for (String option : List.of("--accept", "--deep", "--store", "--every-transition", "--rare", "--strict-choices")) {
       if (exec.has(option)) {
