@@ -90,7 +90,8 @@ record ConfigOrigins(Path specDir, List<Part> parts) {
   }
 
   private static boolean isAssigned(String textAfterName) {
-    return textAfterName.matches("(?s)\\s*(\\([^()]*\\)\\s*)?(=|<-).*");
+    String rest = textAfterName.replaceFirst("^\\s*+\\([^()]*+\\)", "").stripLeading(); // Skips any arguments.
+    return rest.startsWith("=") || rest.startsWith("<-");
   }
 
   /** Removes the generated file's position from the message, too. */

@@ -42,15 +42,15 @@ final class FileChecksum {
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       return false;
     }
-    try (InputStream in = Files.newInputStream(file)) {
+    CRC32 sum = ofName(file);
+    try (InputStream in = Files.newInputStream(file); InputStream summed = new CheckedInputStream(in, sum)) {
       byte[] head = in.readNBytes(MAX_START_BYTES);
       Matcher start = START.matcher(new String(head, ISO_8859_1));
       if (!start.lookingAt()) {
         return false;
       }
-      CRC32 sum = ofName(file);
       sum.update(head, start.end(), head.length - start.end());
-      new CheckedInputStream(in, sum).transferTo(OutputStream.nullOutputStream());
+      summed.transferTo(OutputStream.nullOutputStream());
       return start.group(1).equals(text(sum));
     } catch (IOException e) {
       return false;
