@@ -234,7 +234,7 @@ class FalseProofsTest {
     String module = "EXTENDS Integers\nVARIABLE x\nOp(i) == 0\nNext == x' = Op(1)\n" + ZERO;
 
     assertRejected(module, "CONSTANT Op(1) = 2").hasMessageContaining("uses the override Op(...) = ...");
-    assertRejected(module, "TYPE TypeOK").hasMessageContaining("uses TYPE (Root.cfg)");
+    assertThatThrownBy(() -> prove(module, "TYPE TypeOK")).hasMessageContaining("would ignore the section TYPE");
     assertThat(prove(module, "CHECK_DEADLOCK TRUE").properties()).extracting(Property::name, Property::status)
         .containsExactly(tuple("TypeOK", Status.PROVED), tuple("Safe", Status.PROVED),
             tuple("CHECK_DEADLOCK", Status.LEFT));

@@ -22,7 +22,7 @@ class ConstrainedLivenessTest {
   private static void write(Path directory, int successfulTry) throws IOException {
     Files.writeString(directory.resolve("Retries.tla"), GeneratedModule.text("Retries", "Naturals", """
         VARIABLES tries, done
-        Retry == ~done /\\ tries' = tries + 1 /\\ done' = (tries' = %d)
+        Retry == ~done /\\ tries' = tries + 1 /\\ done' = (tries' = %s)
         Repeat == done /\\ tries' = tries + 1 /\\ UNCHANGED done
         Spec == tries = 0 /\\ done = FALSE /\\ [][Retry \\/ Repeat]_<<tries, done>> /\\ WF_tries(Retry)
         Bound == tries < 4

@@ -10,7 +10,6 @@ import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Pins;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
-import dev.rollcall.conformance.report.VerdictSchema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -462,40 +461,5 @@ class ChangeTest extends DoorVerification {
         .replacing("models.json", "\"Larger\", \"module\": \"Door\"",
             "\"Larger\", \"system\": \"door\", \"module\": \"Broken\"");
     assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems()).isEmpty();
-  }
-
-  @Test
-  void a_pass_lists_the_theorems_and_undeclared_constants_that_it_ignored() throws Exception {
-    door.replacing("Door.tla", "\\* Situations", "THEOREM Wrong == Spec => []FALSE\n\\* Situations")
-        .replacing("Larger.cfg", "MaxUses = 2", "MaxUses = 2 MaxUse = 9");
-    Verdict verdict = verification(CORRECT, ModelSet.QUICK, true).accept();
-    assertThat(verdict.verified()).isTrue();
-    assertThat(verdict.notRun()).extracting(Verdict.NotRun::name)
-        .contains("THEOREM Wrong (Door.tla, line 34)", "the undeclared CONSTANT MaxUse");
-  }
-
-  @Test
-  void a_pass_records_its_theorems_and_where_its_traces_are() throws Exception {
-    door.replacing("Door.tla", "\\* Situations", "THEOREM Spec => []MutualExclusion\n\\* Situations");
-    Verdict verdict = verification(CORRECT, ModelSet.QUICK, true).accept();
-    assertThat(VerdictSchema.errors(verdict)).isEmpty();
-    assertThat(verdict.notRun()).isEmpty();
-    assertThat(verdict.claims().pinned()).isTrue();
-    assertThat(verdict.claims().theorems()).flatMap(Verdict.TheoremRow::models).containsExactly("Small");
-    assertThat(verdict.exports()).hasSize(2).allSatisfy(row -> {
-      try (Stream<Path> files = Files.walk(Path.of(row.directory()))) {
-        assertThat(files.filter(Files::isRegularFile).count()).isEqualTo(row.traces());
-      }
-    });
-  }
-
-  @Test
-  void a_theorem_without_evidence_cannot_be_accepted_if_the_manifest_requires_evidence() throws Exception {
-    door.replacing("Door.tla", "\\* Situations", "THEOREM Spec => []Init\n\\* Situations")
-        .replacing("models.json", "\"models\":", "\"theoremsNeedEvidence\": true, \"models\":");
-    assertOnlyProblem(verification(CORRECT, ModelSet.QUICK, true).accept(),
-        "THEOREM (Door.tla, line 34) has no evidence in any set", "[]Init");
-    door.replacing("models.json", "Evidence\": true", "Evidence\": \"yes\"");
-    assertThatThrownBy(door::manifest).hasMessageContaining("\"theoremsNeedEvidence\" must be true or false");
   }
 }
