@@ -55,8 +55,9 @@ public record StageResult(String stage, String evidence, Set<String> properties)
   }
 
   static StageResult ofFirstModel(Verdict.ModelRow model, List<Verdict.SuiteRow> suites) {
-    return new StageResult(FIRST_MODEL, "TLC checked " + model.name() + ", and the code replayed "
-        + count(sum(suites, Verdict.SuiteRow::traces), "JSON trace"), Set.copyOf(model.properties()));
+    long traces = sum(suites, Verdict.SuiteRow::traces);
+    String replayed = traces == 0 ? "" : ", and the code replayed " + count(traces, "JSON trace");
+    return new StageResult(FIRST_MODEL, "TLC checked " + model.name() + replayed, Set.copyOf(model.properties()));
   }
 
   /** Returns empty if the run has injected no store failure. */

@@ -9,6 +9,7 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.plan.WitnessFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,6 +50,12 @@ class StageResultTest {
       return Progress.NONE;
     }, problem -> {}).reporting(stages::add).run();
     return stages;
+  }
+
+  @Test
+  void the_first_model_mentions_no_replay_if_there_was_none() {
+    Verdict.ModelRow model = new Verdict.ModelRow("Small", "", true, true, "", List.of(), 9, 9, 2, 1);
+    assertThat(StageResult.ofFirstModel(model, List.of()).evidence()).isEqualTo("TLC checked Small");
   }
 
   @Test
