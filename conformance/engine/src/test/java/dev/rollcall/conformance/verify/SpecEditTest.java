@@ -145,6 +145,19 @@ class SpecEditTest extends DoorVerification {
     });
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"CONSTRAINT Tight", "CONSTRAINTS Loose Tight", "CONSTRAINT Loose ACTION_CONSTRAINT TightStep"})
+  @Tag("slow")
+  void the_witnesses_that_leave_a_constraint_are_one_warning_that_names_it(String constraints) throws Exception {
+    door.replacing("Door.tla", "Next ==", "Loose == TRUE\nTight == holder = {}\nTightStep == holder' = {}\nNext ==")
+        .replacing("Small.cfg", "INVARIANTS", constraints + "\nINVARIANTS");
+    assertThat(verifyOnly("Empty").messages()).map(MessageRow::toString)
+        .containsExactly("warning: EachWasInside, SomeoneComesOut: the committed trace now leaves the constraint "
+            + constraints.substring(constraints.lastIndexOf(' ') + 1)
+            + ". Check that you meant to tighten it; a run of the whole system searches for another trace");
+  }
+
   @Test
   @Tag("slow")
   void without_an_edit_no_trace_is_followed() throws Exception {

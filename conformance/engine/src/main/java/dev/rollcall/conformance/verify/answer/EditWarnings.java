@@ -19,12 +19,18 @@ import java.util.stream.Collectors;
 public final class EditWarnings {
   private EditWarnings() {}
 
-  /** Names the witnesses whose committed steps TLC can no longer take, in one warning for each blocked action. */
+  /**
+   * Names the witnesses whose committed steps TLC can no longer take, in one warning for each blocked action, and one
+   * for each constraint that ends a trace.
+   */
   public static List<MessageRow> blockedWitnesses(List<JobFindings.Regression> regressions) {
     Map<String, List<TlcMessage>> byWitness = new TreeMap<>();
     regressions.forEach(each -> each.blocked().forEach((witness, action) -> byWitness.put(witness,
         List.of(TlcMessage.warning("the committed trace can no longer be followed at " + action
             + ". Check that you meant to disable that step; a run of the whole system searches for another trace")))));
+    regressions.forEach(each -> each.excluded().forEach((witness, constraint) -> byWitness.put(witness,
+        List.of(TlcMessage.warning("the committed trace now leaves the constraint " + constraint
+            + ". Check that you meant to tighten it; a run of the whole system searches for another trace")))));
     return MessageRow.of(byWitness);
   }
 

@@ -89,10 +89,11 @@ public record JobFindings(
    * @param traces the hash of those files
    * @param blocked for each witness whose steps the edited spec no longer allows, the first action that could not be
    *     taken
+   * @param excluded for each witness whose trace leaves the model's bounds before its end, a constraint that it leaves
    * @param isSpecError whether TLC could not parse or evaluate the spec
    */
-  public record Regression(List<String> renewed, String traces, Map<String, String> blocked, boolean isSpecError,
-      List<Problem> problems) implements Finding {
+  public record Regression(List<String> renewed, String traces, Map<String, String> blocked,
+      Map<String, String> excluded, boolean isSpecError, List<Problem> problems) implements Finding {
     @Override
     public boolean hasIntactFiles(RunFiles files) {
       return traces.equals(TraceRegression.hashOfRenewed(files, renewed));

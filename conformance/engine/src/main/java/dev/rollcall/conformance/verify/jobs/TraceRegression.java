@@ -132,22 +132,28 @@ public final class TraceRegression {
         .around(traces.stream().map(Committed::steps).toList()).withTransitions(graph);
     return Tlc.check(run, result -> {
       try {
-        return result.passed() ? renewWitnesses(graph, result.spec()) : failure(result, command);
+        return result.passed() ? renewWitnesses(run, graph, result.spec()) : failure(result, command);
       } catch (IOException e) {
         throw new UncheckedIOException("cannot write the traces of " + first().cfg(), e);
       }
     });
   }
 
-  private JobFindings.Regression renewWitnesses(RouteGraph graph, SpecInfo spec) throws IOException {
+  private JobFindings.Regression renewWitnesses(TlcRun run, RouteGraph graph, SpecInfo spec) throws IOException {
     List<String> renewed = new ArrayList<>();
     Map<String, String> blocked = new TreeMap<>();
+    Map<String, TraceState> outside = new TreeMap<>();
     for (Committed trace : traces.stream().filter(each -> each.witness.isPresent()).toList()) {
       String name = trace.entry.name();
       List<TraceState> committed = trace.witness.orElseThrow().states();
-      List<TraceState> followed = graph.follow(committed);
+      Followed path = graph.follow(committed);
+      List<TraceState> followed = path.states;
       if (followed.size() < committed.size()) {
-        blocked.put(name, committed.get(followed.size()).action());
+        if (path.leavesBounds) {
+          outside.put(name, followed.get(followed.size() - 1));
+        } else {
+          blocked.put(name, committed.get(followed.size()).action());
+        }
       }
       if (!followed.isEmpty()) {
         ItfWriter.write(new Trace(trace.entry.header(spec), followed), files.followedWitness(name),
@@ -155,7 +161,32 @@ public final class TraceRegression {
         renewed.add(name);
       }
     }
-    return new JobFindings.Regression(renewed, hashOfRenewed(files, renewed), blocked, false, List.of());
+    return new JobFindings.Regression(renewed, hashOfRenewed(files, renewed), blocked,
+        constraintsLeft(run, spec, outside), false, List.of());
+  }
+
+  /**
+   * Names the constraint that excludes each state. TLC does not say which one it is, so the spec is loaded again if
+   * there are several. If every state constraint holds, an action constraint excludes the step to the state.
+   */
+  private Map<String, String> constraintsLeft(TlcRun run, SpecInfo spec, Map<String, TraceState> outside) {
+    List<String> ofSteps = ConfigFile.of(config).actionConstraints();
+    List<String> all = Stream.concat(spec.constraints().stream(), ofSteps.stream()).toList();
+    Map<String, String> names = new TreeMap<>();
+    if (all.size() == 1) {
+      outside.keySet().forEach(witness -> names.put(witness, all.get(0)));
+    } else if (!outside.isEmpty()) {
+      Tlc.evaluate(run, evaluator -> {
+        outside.forEach((witness, last) -> {
+          StateHandle state = evaluator.with(evaluator.initialStates().get(0), last.vars());
+          names.put(witness, spec.constraints().stream()
+              .filter(name -> evaluator.truthTable(state, name, List.of()).contains(Optional.of(false))).findFirst()
+              .orElseGet(() -> String.join(" or ", ofSteps.isEmpty() ? all : ofSteps)));
+        });
+        return names;
+      });
+    }
+    return names;
   }
 
   private JobFindings.Regression failure(CheckResult result, String command) throws IOException {
@@ -164,7 +195,7 @@ public final class TraceRegression {
     String text = "configuration " + checked.cfg() + ": " + ModelCheck.describe(outcome)
         + SpecJobs.counterexample(checked, result.spec(), outcome, files, command);
     String trace = SpecJobs.refuted(checked, outcome, text, files).trace();
-    return new JobFindings.Regression(List.of(), "", Map.of(), outcome instanceof Outcome.SpecError,
+    return new JobFindings.Regression(List.of(), "", Map.of(), Map.of(), outcome instanceof Outcome.SpecError,
         List.of(Problem.Kind.VIOLATED.of(checked.cfg(), text).withTrace(trace)));
   }
 
@@ -172,6 +203,9 @@ public final class TraceRegression {
   public static String traceName(Manifest.Configured entry) {
     return entry.module() + "-" + entry.cfg().replaceFirst("\\.cfg$", "").replaceAll("\\W+", "-");
   }
+
+  /** @param leavesBounds whether a constraint excludes the last state, or the step to it */
+  private record Followed(List<TraceState> states, boolean leavesBounds) {}
 
   /** The states that TLC's single worker has visited, with their steps. */
   private static final class RouteGraph implements TransitionListener {
@@ -192,7 +226,7 @@ public final class TraceRegression {
      * Takes the steps of a trace in the recorded graph. Stops if a step is disabled, has an ambiguous result, or leaves
      * the model's bounds.
      */
-    List<TraceState> follow(List<TraceState> committed) {
+    Followed follow(List<TraceState> committed) {
       List<TraceState> followed = new ArrayList<>();
       List<Transition> exits = List.of();
       Optional<StateHandle> from = Optional.empty();
@@ -214,11 +248,11 @@ public final class TraceRegression {
         exits = stepsByState.get(reached.get().fingerprint());
         if (exits == null) {
           followed.add(state);
-          break;
+          return new Followed(followed, true);
         }
         followed.add(state.withEnabled(exits.stream().map(exit -> exit.label().step()).toList()));
       }
-      return followed;
+      return new Followed(followed, false);
     }
 
     /**
