@@ -75,6 +75,6 @@ function definition({module, line, text}, guards) {
 }
 
 function navigation(main) {
-  return element("nav", {"aria-label": "Sections"}, [...main.querySelectorAll("#failures, #guarantees, .fold")].map(part =>
+  return element("nav", {"aria-label": "Sections"}, [...main.querySelectorAll("#failures, #accepted, #guarantees, .fold")].map(part =>
     element("a", {href: `#${part.id}`, onclick: () => part.open = true}, part.querySelector("h2, h3").textContent)));
 }

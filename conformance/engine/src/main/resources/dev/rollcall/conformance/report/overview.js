@@ -88,7 +88,7 @@ function violation() {
   return [
     element("p", {class: "violation"}, element("strong", {}, first),
       ` is violated by the ${violated[0].byImplementation ? "implementation" : "specification"}.`),
-    text ? element("p", {}, text) : "",
+    text ? element("p", {}, prose(text)) : "",
     formula ? element("figure", {}, definition(formula, []), element("figcaption", {class: "quiet"}, `${formula.module}.tla`)) : "",
     others.length ? element("p", {}, `Also violated: ${others.join(", ")}.`) : "",
     verdict.answer.kind === "inconsistent" ? element("p", {}, conclusion()) : ""];
@@ -109,7 +109,7 @@ function guarantee({property, statement}, found) {
   const {isViolatedBySpec, violatedIn, provedIn, isOpen, checked, conforming, isViolatedByImplementation, mutants} = found;
   return [
     [element("strong", {}, marked(holds(found), property)),
-      element("span", {class: "statement"}, statement)],
+      element("span", {class: "statement"}, prose(statement))],
     isOpen ? cell("bad", "Not proved") : provedIn.length ? cell("", "For any size", `in ${counted(provedIn.length, "proof")}`
       + (provedIn.some(proof => proof.hypotheses.length) ? ", under assumptions" : ""))
       : cell("quiet", "No proof in this run"),

@@ -14,6 +14,11 @@ function element(tag, attributes = {}, ...children) {
   return made;
 }
 
+/** Renders a comment of the specification, in which backticks enclose code. */
+function prose(text) {
+  return text.split(/`([^`\s](?:[^`]*[^`\s])?)`/).map((part, i) => i % 2 ? element("code", {}, part) : part);
+}
+
 // Values use ITF: {"#set": []}, {"#map": [[key, value]]}, {"#bigint": ""}, arrays, records, strings and booleans.
 
 /** Formats a value in TLA+ syntax. As in Value.literal, a plain name has no quotes. */
