@@ -36,6 +36,9 @@ class FalseConjunctTest {
         /\\ (closed /\\ leader = d) \\/ Limit = 0
         /\\ Sum(1) = 0
         /\\ "pause" \\in Faults
+        /\\ (leader # d) = (Cardinality(cut) > Limit)
+        /\\ Has(cut, d) = closed
+        /\\ Count(d) = IF closed THEN 2 ELSE 3
         /\\ UNCHANGED <<lease, cut, rec, leader, closed>>
       Next == \\E d \\in {"a"} : Step(d)
       ====
@@ -63,6 +66,10 @@ class FalseConjunctTest {
         "\\A q \\in cut : lease[q] {q=b, lease[q]=FALSE, cut={b}}",
         "(closed /\\ leader = d) \\/ Limit = 0 {leader=b}",
         "Sum(1) = 0 {Sum(1)=2, cut={b}}",
-        "\"pause\" \\in Faults {Faults={crash}}");
+        "\"pause\" \\in Faults {Faults={crash}}",
+        "(leader # d) = (Cardinality(cut) > Limit) "
+            + "{(leader # d)=TRUE, (Cardinality(cut) > Limit)=FALSE, leader=b, cut={b}}",
+        "Has(cut, d) = closed {Has(cut, d)=FALSE, cut={b}, closed=TRUE}",
+        "Count(d) = IF closed THEN 2 ELSE 3 {(IF closed THEN 2 ELSE 3)=2, rec[a].count=1, closed=TRUE}");
   }
 }

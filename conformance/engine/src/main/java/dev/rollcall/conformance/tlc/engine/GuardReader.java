@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.semantic.ASTConstants;
@@ -40,6 +41,8 @@ import util.UniqueString;
 final class GuardReader {
   /** The depth limit for expanding definitions and connectives. It stops infinite recursion. */
   private static final int MAX_DEPTH = 12;
+  /** The start of an expression that extends as far to the right as possible. */
+  private static final Pattern OPEN_ENDED = Pattern.compile("(IF|CASE|CHOOSE|LET)\\b");
 
   private final FastTool tool;
   private final SourceText source;
@@ -180,11 +183,27 @@ final class GuardReader {
         Map<String, Value> read = new LinkedHashMap<>();
         addVariables(arg, state, read, MAX_DEPTH);
         if (path(arg, state).isEmpty()) {
-          addValue(source.of(arg.formula), arg, state, read.isEmpty() ? constants : values);
+          addValue(operandText(arg, state), arg, state, read.isEmpty() ? constants : values);
         }
       }
       addVariables(inner, state, values, MAX_DEPTH);
     }
+  }
+
+  /** Returns an operand's text, in parentheses if {@code = VALUE} after it would read as a part of the operand. */
+  private String operandText(Scoped operand, TLCState state) {
+    String text = source.of(operand.formula);
+    boolean needsParentheses = OPEN_ENDED.matcher(text).lookingAt()
+        || (operand.formula instanceof OpApplNode use && !isApplication(use)
+            && value(operand, state).orElse(null) instanceof Value.Bool);
+    return needsParentheses ? "(" + text + ")" : text;
+  }
+
+  /** Returns whether an expression is a name, a call by name, or an entry of a function or a record. */
+  private static boolean isApplication(OpApplNode use) {
+    UniqueString name = use.getOperator().getName();
+    int code = BuiltInOPs.getOpCode(name);
+    return code == ToolGlobals.OPCODE_fa || code == ToolGlobals.OPCODE_rs || name.toString().matches("[\\w!]+");
   }
 
   /** Records the first counterexample to a universal quantifier, and returns the quantifier's body for that value. */
