@@ -43,7 +43,7 @@ public final class Bounds {
     });
     for (String keyword : DEFINED) {
       sections.getOrDefault(keyword, Map.of()).keySet().forEach(name -> line(module, name)
-          .ifPresent(line -> values.put(keyword + " " + name, line.split("==", 2)[1].strip())));
+          .ifPresent(line -> values.put(keyword + " " + name, body(line))));
     }
     return values;
   }
@@ -53,7 +53,17 @@ public final class Bounds {
     return definitionsByRoot.computeIfAbsent(module, this::definitions).stream()
         .filter(definition -> definition.name().equals(name)).findFirst()
         .filter(definition -> definition.end() == definition.start() + 1)
-        .map(definition -> definition.code().get(definition.start()).strip().replaceAll("\\s+", " "));
+        .map(definition -> oneLine(definition.code().get(definition.start())));
+  }
+
+  /** Returns the code of a definition as it appears in the value of a constant. */
+  public static String oneLine(String code) {
+    return code.strip().replaceAll("\\s+", " ");
+  }
+
+  /** Returns the part of such a line that is the value of a constraint, a VIEW or a SYMMETRY. */
+  public static String body(String line) {
+    return line.replaceFirst(".*?==", "").strip();
   }
 
   private List<Definition> definitions(String root) {

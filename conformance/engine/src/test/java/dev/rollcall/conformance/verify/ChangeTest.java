@@ -113,6 +113,14 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
+  void a_forbidden_step_is_reported_with_the_property_that_it_violates() throws Exception {
+    door.replacing("Door.tla", "< MaxUses", "< IF c = CHOOSE first \\in Clients : TRUE THEN MaxUses ELSE 1");
+    Implementation unfair = new Implementation(Door.factory(Door.Flaw.UNFAIR), CORRECT.mutants());
+    assertThat(refused(unfair, true).text())
+        .contains("\nAfter that step, the implementation violates Fairness.\n", "Broken guard: uses[c] < IF");
+  }
+
+  @Test
   void a_divergence_names_the_changed_constant_and_no_edit_that_it_does_not_depend_on() throws Exception {
     door.replacing("Small.cfg", "MaxUses = 2", "MaxUses = 3").replacing("Door.tla", "(holder) <= 1", "(holder) < 2");
     assertThat(refused(CORRECT, true).text()).startsWith("The implementation differs")
@@ -281,8 +289,9 @@ class ChangeTest extends DoorVerification {
       throws Exception {
     door.replacing("Door.tla", "Next ==", "Few == \\A c \\in Clients : uses[c] < 2\n\nNext ==")
         .replacing("Larger.cfg", "INVARIANTS", "CONSTRAINT Few\nINVARIANTS");
-    assertThat(verification(CORRECT, ModelSet.STANDARD, true).run().problems())
-        .containsExactly("new CONSTRAINT Few (\\A c \\in Clients : uses[c] < 2), in Larger");
+    Verdict verdict = verification(CORRECT, ModelSet.STANDARD, true).run();
+    assertThat(verdict.problems()).containsExactly("new CONSTRAINT Few (\\A c \\in Clients : uses[c] < 2), in Larger");
+    assertThat(verdict.answer().text()).contains("new CONSTRAINT Few, in Larger").containsOnlyOnce("uses[c] < 2");
   }
 
   @Test
@@ -382,7 +391,8 @@ class ChangeTest extends DoorVerification {
     assertThat(answer.kind()).isEqualTo("changed");
     String claim = "Claim: changed PROPERTY UsesNeverFall, in Larger, Small";
     assertThat(answer.text()).startsWith("Everything holds, but what is claimed changed.\n" + claim)
-        .contains("\n  + UsesNeverFall == ").doesNotContain("Witness traces").endsWith("To accept it: ACCEPT");
+        .contains("\n  + UsesNeverFall == ").doesNotContain("Witness traces", "Changed definitions")
+        .endsWith("To accept it: ACCEPT");
     assertThat(verification(CORRECT, ModelSet.QUICK, true).accept().answer().text()).startsWith(claim)
         .contains("claims.json");
     assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems()).isEmpty();

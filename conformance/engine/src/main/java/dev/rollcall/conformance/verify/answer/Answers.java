@@ -14,6 +14,7 @@ import dev.rollcall.conformance.replay.Difference;
 import dev.rollcall.conformance.replay.ReplayResult;
 import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.report.Verdict.Answer;
+import dev.rollcall.conformance.report.ViolatedProperty;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
@@ -115,6 +116,7 @@ public final class Answers {
     List<String> tail = new ArrayList<>();
     if (trace.isPresent() && kind != Kind.UNPROVED) {
       head.addAll(wrapped(verdict + headline(trace.get(), text.get(0))));
+      head.addAll(consequences(cause, trace.get()));
       DivergenceCause atFault = DivergenceCause.ofSaved(trace.get(), modelOf(trace.get()));
       body = steps(trace.get(), variablesAtFault(trace.get(), atFault.guards()));
       head.addAll(suspectEdits(entryOf(trace.get()), trace));
@@ -186,9 +188,22 @@ public final class Answers {
 
   private static String headline(Trace trace, String otherwise) {
     Map<String, String> notes = trace.header().notes();
-    return ReplayResult.Kind.INVARIANT_VIOLATED.name().equals(notes.get("kind"))
-        ? notes.get("violations").split(":", 2)[0] + " is violated"
+    return isOnlyViolation(trace) ? notes.get("violations").split(":", 2)[0] + " is violated"
         : notes.getOrDefault("divergence", otherwise);
+  }
+
+  /** Names the properties that a diverging step violates, as the HTML report does, unless the headline names one. */
+  private static List<String> consequences(Problem cause, Trace trace) {
+    if (cause.kind() != Kind.DIVERGED || isOnlyViolation(trace)) {
+      return List.of();
+    }
+    List<String> names = ViolatedProperty.in(List.of(cause.text())).stream().map(ViolatedProperty::name).toList();
+    return names.isEmpty() ? List.of()
+        : wrapped("After that step, the implementation violates " + joinFirst(names) + ".");
+  }
+
+  private static boolean isOnlyViolation(Trace trace) {
+    return ReplayResult.Kind.INVARIANT_VIOLATED.name().equals(trace.header().notes().get("kind"));
   }
 
   /**
@@ -315,8 +330,8 @@ public final class Answers {
     List<String> names = outdated.stream().map(Problem::subject).distinct()
         .filter(subject -> !subject.equals(MissedWitnesses.SUBJECT)).toList();
     List<String> lines = changedClaims(outdated);
-    // The changed claims already name the constants.
-    lines.addAll(changedDefinitions(List.of(), any -> true));
+    // The changed claims already name the constants, and are followed by the edits that are no adaptations.
+    lines.addAll(changedDefinitions(List.of(), lines.isEmpty() ? any -> true : adaptations::contains));
     Map<String, long[]> actions = new TreeMap<>();
     long[] states = new long[2];
     long[] transitions = new long[2];
@@ -363,6 +378,7 @@ public final class Answers {
   private List<String> changedClaims(List<Problem> outdated) {
     List<String> lines = new ArrayList<>();
     outdated.stream().filter(each -> each.subject().equals(Claims.FILE)).flatMap(each -> each.text().lines().limit(1))
+        .map(claim -> edits.withoutTextOf(decisions, claim))
         .forEach(claim -> lines.addAll(TextLayout.wrap("Claim: " + claim, WIDTH - "FAIL ".length(), INDENT)));
     if (!lines.isEmpty()) {
       lines.addAll(edits.describe(decisions, selected));

@@ -1,6 +1,8 @@
 package dev.rollcall.conformance.verify.answer;
 
 import com.github.difflib.DiffUtils;
+import dev.rollcall.conformance.model.Bounds;
+import dev.rollcall.conformance.model.Claims;
 import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.Manifest;
@@ -42,6 +44,20 @@ final class DefinitionEdits {
         .flatMap(this::describe).toList();
   }
 
+  /** Removes those old and new values from the description of changed claims that {@link #describe} also shows. */
+  String withoutTextOf(List<Change> changes, String claims) {
+    String rest = claims;
+    for (Change change : changes) {
+      List<String> values = Stream.concat(oldCode(change).stream(), Stream.of(currentCode(change)))
+          .filter(code -> !code.isEmpty())
+          .map(code -> code.size() == 1 ? Bounds.oneLine(code.get(0)) : Claims.NOT_RECORDED).toList();
+      String bodies = values.stream().map(Bounds::body).collect(Collectors.joining(" -> "));
+      rest = rest.replace(" (" + String.join(" -> ", values) + ")", "")
+          .replace(" " + change.name() + " (" + bodies + ")", " " + change.name());
+    }
+    return rest;
+  }
+
   /** Returns whether an edit is known to have changed nothing but the UNCHANGED clauses of its definition. */
   boolean changesOnlyUnchanged(Change change) {
     return !change.isNew() && acceptedCode(change).map(DefinitionEdits::withoutUnchanged)
@@ -56,8 +72,12 @@ final class DefinitionEdits {
     return code(ModuleFiles.definitions(change.module()), change.name());
   }
 
+  private Optional<List<String>> oldCode(Change change) {
+    return change.isNew() ? Optional.of(List.of()) : acceptedCode(change);
+  }
+
   private Stream<String> describe(Change change) {
-    Optional<List<String>> old = change.isNew() ? Optional.of(List.of()) : acceptedCode(change);
+    Optional<List<String>> old = oldCode(change);
     String heading = change.text() + (old.isPresent() ? ":" : ", whose accepted text was not found in Git:");
     return Stream.concat(Stream.of(heading), difference(old.orElse(List.of()), currentCode(change)));
   }

@@ -113,6 +113,28 @@ class DefinitionEditsTest {
   }
 
   @Test
+  void a_claim_repeats_no_text_that_the_edited_lines_show() throws Exception {
+    String before = "Few == uses # <<>>\nMax  == 2";
+    String after = "Few == holder = {}\nMax  == 3\nNew == TRUE";
+    Definitions.write(door.replacing("Door.tla", "Next ==", before + "\nNext ==").directory());
+    door.replacing("Door.tla", before, after);
+    String claims = "changed CONSTANT Limit (Max == 2 -> Max == 3); changed CONSTANT MaxUses (2 -> 3); "
+        + "changed CONSTRAINT Few (uses # <<>> -> holder = {}); new CONSTRAINT New (TRUE), in Small";
+    assertThat(shortened(claims)).as("without Git, only the claim has the old text")
+        .isEqualTo(claims.replace(" (TRUE)", ""));
+
+    door.replacing("Door.tla", after, before);
+    commit();
+    door.replacing("Door.tla", before, after);
+    assertThat(shortened(claims)).isEqualTo("changed CONSTANT Limit; changed CONSTANT MaxUses (2 -> 3); "
+        + "changed CONSTRAINT Few; new CONSTRAINT New, in Small");
+  }
+
+  private String shortened(String claims) throws IOException {
+    return new DefinitionEdits(door.directory()).withoutTextOf(Definitions.changed(door.directory()), claims);
+  }
+
+  @Test
   void outside_a_repository_only_the_new_text_is_shown() throws IOException {
     door.replacing("Door.tla", "(holder) <= 1", "(holder) <= 3");
     assertThat(edits()).isEqualTo(ONLY_NEW_TEXT);
