@@ -152,7 +152,7 @@ class ChangeTest extends DoorVerification {
   void traces_that_keep_their_steps_are_accepted_in_one_line() throws Exception {
     for (String witness : List.of("EachWasInside", "SomeoneComesOut")) {
       Path file = temp.resolve("traces/" + witness + ".itf.json");
-      Files.writeString(file, Files.readString(file).replace("\"story\"", "\"formerly\""));
+      Files.writeString(file, Files.readString(file).replace("\"story\": \"", "\"story\": \"Formerly: "));
     }
     assertThat(verification(CORRECT, ModelSet.QUICK, true).accept().answer().text())
         .contains("traces: the same steps as before, with other values, in 2 traces").doesNotContain(".itf.json");

@@ -12,6 +12,7 @@ import dev.rollcall.conformance.model.RequiredMutants;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -187,14 +188,16 @@ class GuardEvidenceTest extends DoorVerification {
 
   @Test
   @Tag("slow")
-  void a_damaged_guard_trace_is_exported_again() throws Exception {
+  void an_edited_guard_trace_is_kept_and_exported_again_under_another_name() throws Exception {
     verification(CODE).run();
     Path file = options("out", 1).files().guardTrace("Acquire.limit");
-    String exported = Files.readString(file);
+    Trace exported = ItfReader.readAll(file);
     Files.writeString(file, "{}");
 
     assertThat(verification(CODE).run().problems()).isEmpty();
-    assertThat(file).hasContent(exported);
+    assertThat(file).hasContent("{}");
+    assertThat(ItfReader.readAll(file.resolveSibling("guard-Acquire.limit.2.itf.json")).states())
+        .isEqualTo(exported.states());
   }
 
   @Test

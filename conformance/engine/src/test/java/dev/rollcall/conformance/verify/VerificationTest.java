@@ -233,7 +233,7 @@ class VerificationTest extends DoorVerification {
   void verification_fails_if_a_checked_in_trace_file_matches_no_witness_in_the_manifest() throws IOException {
     keepOneSpecMutant();
     Files.copy(temp.resolve("traces/EachWasInside.itf.json"), temp.resolve("traces/Gone.itf.json"));
-    assertOnlyProblem(verify(), "Gone.itf.json belongs to no witness of the manifest");
+    assertOnlyProblem(verify(), "Gone.itf.json belongs to no witness");
   }
 
   @Test

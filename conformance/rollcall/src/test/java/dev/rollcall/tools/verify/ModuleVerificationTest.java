@@ -264,8 +264,8 @@ class ModuleVerificationTest {
     useManifest("counter");
     assertThat(run(2, "check", "--max-states", "5")).contains("--max-states has no effect");
     assertThat(run(2, "check", "--list", "--print-cfg", "Counter")).contains("--print-cfg has no effect");
-    assertThat(run(2, "check", "--print-cfg", "Counter", "--pin")).contains("check nothing");
-    assertThat(run(2, "explore", "--list", "Counter")).contains("--list checks nothing");
+    assertThat(run(2, "check", "--print-cfg", "Counter", "--pin")).contains("checks nothing");
+    assertThat(run(2, "explore", "--list", "Counter")).contains("leave out --list or Counter");
     assertThat(run(2, "explore", "--exec-timeout", "5s")).contains("--exec-timeout needs --exec");
 
     Files.writeString(spec.resolve("models.json"), """
