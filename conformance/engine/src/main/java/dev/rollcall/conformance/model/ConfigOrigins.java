@@ -2,6 +2,7 @@ package dev.rollcall.conformance.model;
 
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
+import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,8 +28,15 @@ record ConfigOrigins(Path specDir, List<Part> parts) {
   /** The name of a constant or a definition, at the place where a section lists it. */
   private record Entry(String section, String name, int line) {}
 
+  /** Returns a run of an entry with this file, which is its configuration or is generated from it. */
+  static TlcRun run(Path specDir, Manifest.Configured entry, Path config) {
+    return TlcRun.of(specDir, entry.module(), config).withConfigOrigin(
+        () -> Configurations.in(specDir).source(entry.cfg()),
+        (file, error) -> Configurations.in(specDir).origins(entry.cfg()).locate(file, error));
+  }
+
   /** An error that belongs to no single entry is placed at the head of the configuration. */
-  SpecError locate(Path generated, SpecError error) {
+  private SpecError locate(Path generated, SpecError error) {
     Part own = parts.get(0);
     if (generated.equals(specDir.resolve(own.file))) {
       return error;
@@ -94,9 +102,9 @@ record ConfigOrigins(Path specDir, List<Part> parts) {
     return rest.startsWith("=") || rest.startsWith("<-");
   }
 
-  /** Removes the generated file's position from the message, too. */
+  /** Removes the generated file's name and position from the message, too. */
   private static SpecError moved(SpecError error, String file, int line) {
-    String message = error.message().replaceFirst("^[^,\\n]+, line \\d+(, column \\d+)?: ", "")
+    String message = error.message().replaceFirst("^[^,\\n]+(, line \\d+(, column \\d+)?|\\.cfg): ", "")
         .replaceFirst("(configuration file) at line \\d+", "$1");
     return new SpecError(line > 0 ? file + ", line " + line + ": " + message : message, Optional.of(file), line, 0,
         error.trace());

@@ -165,8 +165,7 @@ public final class DumpResolver {
   }
 
   private String advice() {
-    return "This file from -dumpTrace json was read with " + model.rootModule() + ".tla and "
-        + model.configFile().getFileName()
+    return "This file from -dumpTrace json was read with " + model.rootModule() + ".tla and " + model.configSource()
         + ". If TLC checked other files, give them with --spec FILE.tla --cfg FILE.cfg";
   }
 }

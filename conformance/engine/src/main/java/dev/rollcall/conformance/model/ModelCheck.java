@@ -123,10 +123,21 @@ public final class ModelCheck {
         specHash, graph.duplicates());
   }
 
-  /** Prepares a bounded, single-worker TLC run of a configuration text; {@code overlay} adds or replaces modules. */
-  public static TlcRun query(Path specDir, String module, Path overlay, String config) throws IOException {
+  /**
+   * Prepares a single-worker TLC run of an entry with a variant of its configuration. An error in that text is reported
+   * at the place that the user wrote.
+   *
+   * @param overlay adds or replaces modules, and receives the configuration
+   */
+  public static TlcRun variant(Path specDir, Manifest.Configured entry, Path overlay, String config)
+      throws IOException {
     Path file = Files.writeString(overlay.resolve("Question.cfg"), config);
-    return upTo(MAX_QUERY_STATES, TlcRun.of(specDir, module, file).withOverlay(overlay).withWorkers(1));
+    return ConfigOrigins.run(specDir, entry, file).withOverlay(overlay);
+  }
+
+  /** Like {@link #variant}, but limits the number of states. */
+  public static TlcRun query(Path specDir, Manifest.Configured entry, Path overlay, String config) throws IOException {
+    return upTo(MAX_QUERY_STATES, variant(specDir, entry, overlay, config));
   }
 
   /**

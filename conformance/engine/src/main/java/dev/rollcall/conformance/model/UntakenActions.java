@@ -49,7 +49,7 @@ public final class UntakenActions {
     checked.spec().constraints().forEach(name -> bounds.add("CONSTRAINT " + name));
     return "the model " + run.model() + " never takes " + String.join(", ", actions) + ": no reachable state allows "
         + (actions.size() == 1 ? "it" : "them") + (bounds.isEmpty() ? "" : " with " + String.join(", ", bounds))
-        + ". Check the guards and " + run.configFile().getFileName();
+        + ". Check the guards and " + run.configSource();
   }
 
   private static String shortened(Value value) {

@@ -107,7 +107,8 @@ public final class Witnesses {
       Path directory = Files.createDirectories(workDir.resolve(witness.name()));
       Files.writeString(directory.resolve(GENERATED),
           "---- MODULE Never ----\nEXTENDS " + witness.module() + "\nNever == " + never + "\n====\n");
-      return ModelCheck.query(specDir, "Never", directory, config.checkingOnly("Never", isState));
+      return ModelCheck.query(specDir, witness, directory, config.checkingOnly("Never", isState))
+          .withRootModule("Never");
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the TLC model for " + witness.name() + " below " + workDir, e);
     }

@@ -7,7 +7,6 @@ import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Outcome.Counterexample;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Tlc;
-import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.tlc.TransitionListener;
 import java.io.IOException;
@@ -48,9 +47,9 @@ final class Baseline {
     String config = mutant.config(specDir).checkingOnly(mutant.violates());
     Files.createDirectories(directory);
     Depth depth = new Depth();
-    Outcome outcome = steps == ALL ? Tlc.check(ModelCheck.query(specDir, mutant.module(), directory, config)).outcome()
-        : Tlc.check(TlcRun.of(specDir, mutant.module(), Files.writeString(directory.resolve("Baseline.cfg"), config))
-            .withWorkers(1).withTransitions(depth).withCancellation(() -> depth.checked >= steps),
+    Outcome outcome = steps == ALL ? Tlc.check(ModelCheck.query(specDir, mutant, directory, config)).outcome()
+        : Tlc.check(ModelCheck.variant(specDir, mutant, directory, config)
+            .withTransitions(depth).withCancellation(() -> depth.checked >= steps),
             CheckResult::outcome);
     if (outcome instanceof Outcome.Passed || depth.checked >= steps) {
       holdsUpTo.merge(key, outcome instanceof Outcome.Passed ? ALL : depth.checked, Math::max);

@@ -31,12 +31,13 @@ import java.util.stream.IntStream;
  * loses its only conjunct becomes TRUE, and one that loses its only disjunct becomes FALSE.
  *
  * @param source the file that defines the mutation
+ * @param entry the name of its entry in that file; empty for a mutant file
  * @param what a one-sentence description of the fault
  * @param in name of the definition
  * @param line the line that is changed
  * @param replacement the new line; empty to drop the line
  */
-record Mutation(Path source, String what, String in, String line, String replacement) {
+record Mutation(Path source, String entry, String what, String in, String line, String replacement) {
   private static final Set<String> FIELDS = Set.of("What", "In", "Drop", "Replace", "With");
   /** Matches at the end of a text that an operand must follow. */
   private static final Pattern OPENING = Pattern.compile("(==|=>|->|/\\\\|\\\\/|[:(~]|\\b(IN|IF|THEN|ELSE))$");
@@ -50,7 +51,7 @@ record Mutation(Path source, String what, String in, String line, String replace
    */
   static Mutation of(Manifest.Mutant mutant, Path specDir) {
     return mutant.drops().isEmpty() ? read(mutant.file(specDir))
-        : new Mutation(specDir.resolve(Manifest.FILE), mutant.what(), mutant.in(), mutant.drops(), "");
+        : new Mutation(specDir.resolve(Manifest.FILE), mutant.name(), mutant.what(), mutant.in(), mutant.drops(), "");
   }
 
   static Mutation read(Path file) {
@@ -84,8 +85,17 @@ record Mutation(Path source, String what, String in, String line, String replace
         throw new BadManifestException(file, field + ": is empty");
       }
     }
-    return new Mutation(file, TextFile.printable(fields.get("What")), fields.get("In"),
+    return new Mutation(file, "", TextFile.printable(fields.get("What")), fields.get("In"),
         fields.get(drops ? "Drop" : "Replace"), drops ? "" : fields.get("With"));
+  }
+
+  /** Returns where a user edits the mutation: its file, or its entry in the manifest. */
+  String origin() {
+    return entry.isEmpty() ? source.toString() : source + ": " + entry;
+  }
+
+  BadManifestException error(String problem) {
+    return new BadManifestException(source, entry.isEmpty() ? problem : entry + ": " + problem);
   }
 
   /**
@@ -99,10 +109,9 @@ record Mutation(Path source, String what, String in, String line, String replace
     List<Integer> asWritten = occurrences(definition, definition.lines());
     List<Integer> candidates = asWritten.isEmpty() ? occurrences(definition, definition.code()) : asWritten;
     if (candidates.size() > 1) {
-      throw new BadManifestException(source, "'" + line + "' occurs more than once in " + in);
+      throw error("'" + line + "' occurs more than once in " + in);
     } else if (candidates.isEmpty()) {
-      throw new BadManifestException(source, "'" + line + "' is not a line of " + in
-          + "; if the spec has changed, change the mutant with it");
+      throw error("'" + line + "' is not a line of " + in + "; if the spec has changed, change the mutant with it");
     }
     int found = candidates.get(0);
     String indent = changed.get(found).substring(0, indentOf(changed.get(found)));

@@ -140,7 +140,7 @@ public final class ProofMutants {
           .map(gap -> baseline.apply(written.definition()).map(old -> inconclusive(mutant, old))
               .orElseGet(() -> result(mutant, Optional.of(gap))));
     } catch (SpecErrorException e) {
-      return Optional.of(new Result(mutant, false, SpecMutants.describe(e.error(), written.file())));
+      return Optional.of(new Result(mutant, false, SpecMutants.describe(e.error(), written.origin(), written.file())));
     } catch (UnprovableException e) {
       return Optional.of(failed(mutant, e));
     }

@@ -43,11 +43,12 @@ public final class SpecMutants {
    * The result of checking a mutant with TLC.
    *
    * @param killed whether the expected property is violated, and only because of the mutation
+   * @param origin where a user edits the mutation
    * @param module the mutated copy of the module
    * @param unmutated the failure of the same check without the mutation; empty if that check passed or did not run
    */
   public record Result(
-      Manifest.Mutant mutant, String what, boolean killed, CheckResult result, Path module,
+      Manifest.Mutant mutant, String what, boolean killed, CheckResult result, String origin, Path module,
       Optional<Outcome> unmutated) {
     /** Describes how the mutant was killed, or why it was not. */
     public String finding() {
@@ -57,7 +58,7 @@ public final class SpecMutants {
       } else if (result.outcome() instanceof Outcome.Violated violated) {
         return "TLC refuted " + violated.property() + " in " + count(violated.counterexample().steps().size(), "state");
       } else if (result.outcome() instanceof Outcome.SpecError error) {
-        return describe(error, module);
+        return describe(error, origin, module);
       } else if (!result.passed()) {
         return ModelCheck.describe(result.outcome());
       }
@@ -80,7 +81,8 @@ public final class SpecMutants {
     Path directory = workDir.resolve(mutant.name()).resolve("unmutated");
     try {
       Optional<Outcome> failure = baseline.failure(mutant, violated.counterexample(), directory);
-      return new Result(mutant, found.what(), failure.isEmpty(), found.result(), found.module(), failure);
+      return new Result(mutant, found.what(), failure.isEmpty(), found.result(), found.origin(), found.module(),
+          failure);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot check the unmutated spec in " + directory, e);
     }
@@ -142,7 +144,7 @@ public final class SpecMutants {
 
   private TlcRun query(Manifest.Mutant mutant, Path overlay) {
     try {
-      return ModelCheck.query(specDir, mutant.module(), Files.createDirectories(overlay),
+      return ModelCheck.query(specDir, mutant, Files.createDirectories(overlay),
           mutant.config(specDir).checkingOnly(mutant.violates()));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot check the mutant " + mutant.name() + " in " + overlay, e);
@@ -165,7 +167,7 @@ public final class SpecMutants {
         && violated.property().equals(mutant.violates());
     Optional<Outcome> unmutated = result.outcome() instanceof Outcome.SpecError
         ? loadError(query(mutant, workDir.resolve(mutant.name()).resolve("unmutated"))) : Optional.empty();
-    return new Result(mutant, written.what, killed, result, written.file(), unmutated);
+    return new Result(mutant, written.what, killed, result, written.origin, written.file(), unmutated);
   }
 
   private static Optional<Outcome> loadError(TlcRun run) {
@@ -177,10 +179,10 @@ public final class SpecMutants {
   }
 
   /** Describes an error in a mutated spec. A line of the mutated module is located in the copy, not in the original. */
-  static String describe(Outcome.SpecError error, Path copy) {
+  static String describe(Outcome.SpecError error, String origin, Path copy) {
     String name = copy.toFile().getName();
     String text = ModelCheck.describe(error);
-    return "TLC could not check the mutated text in " + copy + ": "
+    return origin + ": TLC could not check the mutated text in " + copy + ": "
         + (text.startsWith(name + ", ") ? text.substring(name.length() + 2) : text);
   }
 
@@ -188,11 +190,12 @@ public final class SpecMutants {
    * A mutated module that has been written to disk for TLC.
    *
    * @param what a one-sentence description of the fault
+   * @param origin where a user edits the mutation
    * @param module name of the module that is changed
    * @param definition name of the definition that is changed
    * @param overlay directory with only that module
    */
-  record Written(String what, String module, String definition, Path overlay) {
+  record Written(String what, String origin, String module, String definition, Path overlay) {
     Path file() {
       return overlay.resolve(module + ".tla");
     }
@@ -204,12 +207,11 @@ public final class SpecMutants {
     try {
       Path overlay = Files.createDirectories(workDir.resolve(mutant.name()));
       Definition changed = ModuleFiles.definition(specDir, mutant.module(), mutation.in()).orElseThrow(
-          () -> new BadManifestException(
-              mutation.source(), "no module that " + mutant.module() + " uses defines " + mutation.in()
-                  + "; if the spec has changed, change the mutant with it"));
+          () -> mutation.error("no module that " + mutant.module() + " uses defines " + mutation.in()
+              + "; if the spec has changed, change the mutant with it"));
       String file = changed.module().getFileName().toString();
       Files.writeString(overlay.resolve(file), mutation.applyTo(changed));
-      return new Written(mutation.what(), file.replace(".tla", ""), mutation.in(), overlay);
+      return new Written(mutation.what(), mutation.origin(), file.replace(".tla", ""), mutation.in(), overlay);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the mutant " + mutant.name() + " below " + workDir, e);
     }

@@ -122,7 +122,7 @@ public final class Prover {
           checks.add(new Property(keyword, Proof.Status.LEFT, "is not an invariant or an action property"));
         } else if (!TRANSLATED.contains(keyword) && !IGNORED.contains(keyword)) {
           throw new UnprovableException(
-              "uses " + keyword + " (" + run.configFile().getFileName() + "): remove it from the configuration");
+              "uses " + keyword + " (" + run.configSource() + "): remove it from the configuration");
         }
       }
     } catch (IOException e) {

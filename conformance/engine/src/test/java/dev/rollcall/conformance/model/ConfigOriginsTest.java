@@ -1,11 +1,17 @@
 package dev.rollcall.conformance.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.TlcDump;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +57,12 @@ class ConfigOriginsTest {
   }
 
   @Test
+  void a_misspelt_property_gets_no_advice_on_expressions() {
+    door.replacing("configs/door.cfgs", "INVARIANT UsesAreLimited", "INVARIANT Typo");
+    assertThat(error()).contains("Typo").doesNotContain("If you wrote an expression");
+  }
+
+  @Test
   void a_refusal_names_the_part_that_has_the_entry() {
     door.replacing("configs/door.cfgs", "INVARIANT UsesAreLimited", "PROPERTY UsesAreLimited");
     assertThat(error()).startsWith("configs/door.cfgs, line 7: ").contains("state predicate under PROPERTY");
@@ -75,6 +87,40 @@ class ConfigOriginsTest {
     door.with("Other.tla", "---- MODULE Other ----", "THEOREM Spec => []Foreign", "====")
         .replacing("Small.cfg", "CONSTANTS", "\\* INHERITS THEOREMS OF Other\nCONSTANTS");
     assertThat(error()).startsWith("Small.cfg, line 2: ").contains("Foreign");
+  }
+
+  @Test
+  void an_empty_configuration_is_reported_at_its_head() {
+    door.with("configs/door.cfgs", "CONFIG Last");
+    assertThat(error()).startsWith("configs/door.cfgs, line 1: the configuration is empty");
+  }
+
+  @Test
+  void the_search_for_a_witness_names_the_part_that_has_the_entry() {
+    door.replacing("configs/door.cfgs", "MaxUses = 1", "MaxUses <- Typo");
+    Manifest.Witness witness =
+        new Manifest.Witness("EachWasInside", "door", "Door", "Last.cfg", Manifest.Kind.state, 4, "", null);
+    assertThat(new Witnesses(door.directory(), temp.resolve("work")).find(witness).problems()).singleElement()
+        .asString().startsWith("configs/door.cfgs, line 2: ");
+  }
+
+  @Test
+  void advice_on_an_untaken_action_names_the_block() {
+    door.replacing("configs/door.cfgs", "MaxUses = 1", "MaxUses = 0");
+    TlcRun run = door.small().runIn(door.directory());
+    assertThat(UntakenActions.describe(List.of("Release"), run, Tlc.check(run), "the class", actions -> "exempt it"))
+        .singleElement().asString().contains("Check the guards and " + lastBlock());
+  }
+
+  @Test
+  void a_dump_that_does_not_fit_names_the_block() {
+    TlcDump dump = new TlcDump("dump.json", new TlcDump.State(1, Map.of()), List.of(), false);
+    assertThatThrownBy(() -> DumpResolver.resolve(dump, door.small().runIn(door.directory()), Set.of()))
+        .hasMessageContaining("was read with Door.tla and " + lastBlock());
+  }
+
+  private String lastBlock() {
+    return "CONFIG Last in " + door.file("configs/door.cfgs") + ", line 4";
   }
 
   @Test

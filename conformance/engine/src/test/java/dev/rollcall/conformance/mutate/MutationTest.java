@@ -38,7 +38,7 @@ class MutationTest {
   }
 
   private static Mutation replace(String in, String line, String with) {
-    return new Mutation(Path.of("M.m.mutant"), "what", in, line, with);
+    return new Mutation(Path.of("M.m.mutant"), "", "what", in, line, with);
   }
 
   private String applied(Mutation mutation) {
@@ -66,7 +66,7 @@ class MutationTest {
   void whitespace_around_the_fields_of_a_mutant_file_is_ignored() {
     Mutation file = read("What:  It goes wrong: badly.", "", "In:  Take", "Drop:   /\\ free  ");
     assertThat(file).isEqualTo(
-        new Mutation(temp.resolve("M.m.mutant"), "It goes wrong: badly.", "Take", "/\\ free", ""));
+        new Mutation(temp.resolve("M.m.mutant"), "", "It goes wrong: badly.", "Take", "/\\ free", ""));
   }
 
   @Test
@@ -101,7 +101,7 @@ class MutationTest {
     Manifest.Mutant entry =
         new Manifest.Mutant("Take.free", "free", null, null, "M", "M.cfg", ModelSet.QUICK, "P", null);
     assertThat(Mutation.of(entry, temp))
-        .isEqualTo(new Mutation(temp.resolve("models.json"), "Take without free", "Take", "free", ""));
+        .isEqualTo(new Mutation(temp.resolve("models.json"), "Take.free", "Take without free", "Take", "free", ""));
   }
 
   @Test

@@ -92,8 +92,10 @@ class ProofMutantsTest {
   @Test
   void a_mutant_that_does_not_parse_does_not_affect_other_mutants() {
     door.with("mutants/Acquire.typo.mutant", "What: w", "In: Acquire", "Replace: /\\ holder = {}", "With: /\\ hodler");
-    assertThat(run(mutant("Acquire.typo", "OneIsInside", null), FREE)).extracting(Result::passed)
-        .containsExactly(false, true);
+    List<Result> results = run(mutant("Acquire.typo", "OneIsInside", null), FREE);
+    assertThat(results).extracting(Result::passed).containsExactly(false, true);
+    assertThat(results.get(0).finding()).startsWith(door.file("mutants/Acquire.typo.mutant") + ": ")
+        .contains(temp.resolve("work/Acquire.typo/Door.tla") + ": line 17");
   }
 
   @Test

@@ -65,8 +65,29 @@ class SpecMutantsTest {
     door.with("mutants/Acquire.typo.mutant", "What: w", "In: Acquire", "Replace: /\\ holder = {}", "With: /\\ hodler");
     SpecMutants.Result verdict = run("Acquire.typo", "MutualExclusion");
     assertThat(verdict.killed()).isFalse();
-    assertThat(verdict.finding()).startsWith("TLC could not check the mutated text in ")
+    assertThat(verdict.finding())
+        .startsWith(door.file("mutants/Acquire.typo.mutant") + ": TLC could not check the mutated text in ")
         .contains(temp.resolve("work/Acquire.typo/Door.tla") + ": line 17", "hodler").containsOnlyOnce("Door.tla");
+  }
+
+  private SpecMutants.Result runDropping(String line) {
+    return new SpecMutants(door.directory(), temp.resolve("work")).run(new Manifest.Mutant("Acquire.part", line, null,
+        null, "Door", "Small.cfg", ModelSet.QUICK, "MutualExclusion", null));
+  }
+
+  @Test
+  void an_error_in_a_mutant_without_a_file_names_its_manifest_entry() {
+    door.replacing("Door.tla", "/\\ uses[c] < MaxUses", "/\\ (uses[c]\n     < MaxUses)");
+    String entry = door.file("models.json") + ": Acquire.part: ";
+    assertThat(runDropping("< MaxUses)").finding()).startsWith(entry + "TLC could not check the mutated text in ");
+    assertThatThrownBy(() -> runDropping("gone")).hasMessageStartingWith(entry + "'gone' is not a line of Acquire");
+  }
+
+  @Test
+  void an_error_in_the_configuration_names_the_line_that_the_user_wrote() {
+    door.replacing("Small.cfg", "MaxUses = 2", "MaxUses <- Typo");
+    assertThat(run("Acquire.free", "MutualExclusion").finding()).startsWith("inconclusive: ")
+        .contains("either: Small.cfg, line 4: ");
   }
 
   @Test

@@ -107,6 +107,13 @@ class SpecEditTest extends DoorVerification {
 
   @Test
   @Tag("slow")
+  void an_error_in_the_configuration_of_a_trace_names_the_file_that_the_user_wrote() throws Exception {
+    door.replacing("Door.tla", "@ + 1", "1 + @").replacing("Small.cfg", "MaxUses = 2", "MaxUsse = 2");
+    assertOnlyProblem(verifyOnly("Empty"), "configuration Small.cfg: The constant parameter MaxUses is not assigned");
+  }
+
+  @Test
+  @Tag("slow")
   void the_implementation_must_follow_the_new_values_of_a_witness() throws Exception {
     door.replacing("Door.tla", "UNCHANGED uses", "uses' = [uses EXCEPT ![c] = MaxUses]");
     assertThat(answerBeforeAnyModel("Empty")).startsWith("The implementation differs").contains("Release(c = c1)");

@@ -166,7 +166,8 @@ final class MutantsCommand implements Callable<Integer> {
       SpecMutants.Result verdict = stored.flatMap(routes -> routes.of(mutant.name()))
           .flatMap(steps -> runner.follow(mutant, steps)).orElseGet(() -> runner.run(mutant));
       if (verdict.unmutated().orElse(verdict.result().outcome()) instanceof Outcome.SpecError error) {
-        throw new BadSpecException(mutant.name() + ": " + ModelCheck.describe(error));
+        throw new BadSpecException(
+            verdict.unmutated().isEmpty() ? verdict.finding() : mutant.name() + ": " + ModelCheck.describe(error));
       }
       System.out.printf("%s spec: %s %s%n     %s%n", verdict.killed() ? "ok  " : "FAIL", mutant.name(),
           verdict.finding(), verdict.what());

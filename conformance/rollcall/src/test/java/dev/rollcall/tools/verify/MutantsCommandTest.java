@@ -71,6 +71,16 @@ class MutantsCommandTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"--in spec", "--in both", "--pin"})
+  void an_invalid_mutant_is_blamed_on_its_file(String option, @TempDir Path temp) {
+    DoorSpec door = DoorSpec.in(temp).replacing("mutants/Acquire.limit.mutant", "<= MaxUses", "<= Typo");
+    CommandRun run = mutants(door, temp, "Acquire.limit " + option);
+    assertThat(run.exit()).as(run.out()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(run.err()).contains("Acquire.limit.mutant: ", "Acquire.limit/Door.tla: line 18", "Typo")
+        .containsOnlyOnce("Door.tla");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"--in spec", "--prove"})
   void an_invalid_specification_is_bad_input(String option, @TempDir Path temp) {
     String proofs = "\"proofs\": [{\"name\": \"Any\", \"module\": \"Door\", \"cfg\": \"Small.cfg\"}], ";

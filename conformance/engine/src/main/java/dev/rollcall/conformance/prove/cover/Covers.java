@@ -95,10 +95,10 @@ public final class Covers {
         model.module() + (model.module().equals(proof.module()) ? "" : ", " + proof.module()),
         // TLC refuses a constraint that is the constant FALSE.
         "RollcallNoStates == ENABLED FALSE"));
-    Path config = Files.writeString(overlay.resolve(BOTH + ".cfg"), model.config(specDir).checkingNothing()
+    String config = model.config(specDir).checkingNothing()
         + constants.undeclared().stream().map(line -> "CONSTANT " + line + "\n").collect(Collectors.joining())
-        + "CONSTRAINT RollcallNoStates\n");
-    TlcRun run = TlcRun.of(specDir, BOTH, config).withOverlay(overlay);
+        + "CONSTRAINT RollcallNoStates\n";
+    TlcRun run = ModelCheck.variant(specDir, model, overlay, config).withRootModule(BOTH);
     Outcome outcome = Tlc.check(run).outcome();
     if (!(outcome instanceof Outcome.Passed) && !NoStates.isCauseOf(outcome)) {
       return Optional.of((outcome instanceof Outcome.Violated ? ""

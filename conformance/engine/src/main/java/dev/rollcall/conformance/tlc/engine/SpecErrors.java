@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.NoStates;
 import dev.rollcall.conformance.tlc.Outcome;
@@ -15,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -63,8 +65,16 @@ public final class SpecErrors {
     if (!translation.isEmpty()) {
       return withRemedy(RunSets.explain(found, run), translation);
     }
-    boolean mayBeExpression = EXPRESSION_IN_CONFIG.matcher(found.message()).find();
+    boolean mayBeExpression = EXPRESSION_IN_CONFIG.matcher(found.message()).find() && !isAmongNames(found, run);
     return RunSets.explain(mayBeExpression ? withRemedy(found, NO_EXPRESSIONS) : found, run);
+  }
+
+  /** Returns whether the error is an undefined property, in a configuration whose properties are all plain names. */
+  private static boolean isAmongNames(SpecError error, TlcRun run) {
+    return last(UNDEFINED_IN_CONFIG, error.message()).filter(name -> {
+      Set<String> properties = ConfigFile.of(LoadedSpec.configText(run)).properties();
+      return properties.contains(name) && properties.stream().allMatch(word -> word.matches("\\w+"));
+    }).isPresent();
   }
 
   /** Returns the outcome of a search that TLC has passed with this number of distinct states; see {@link NoStates}. */

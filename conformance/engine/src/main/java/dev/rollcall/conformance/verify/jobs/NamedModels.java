@@ -55,7 +55,7 @@ public final class NamedModels {
     }
     Path directory = Files.createDirectories(files.workDir().resolve("named").resolve(model.name()));
     CheckResult result =
-        Tlc.check(ModelCheck.query(files.specDir(), model.module(), directory, config.checkingOnly(property)));
+        Tlc.check(ModelCheck.query(files.specDir(), model, directory, config.checkingOnly(property)));
     if (!(result.outcome() instanceof Outcome.Violated violated)) {
       return Optional.empty();
     }

@@ -128,7 +128,7 @@ public final class TraceRegression {
   public JobFindings.Regression run(String command) throws IOException {
     Path directory = Files.createDirectories(files.workDir().resolve("followed").resolve(first().name()));
     RouteGraph graph = new RouteGraph();
-    TlcRun run = ModelCheck.query(files.specDir(), first().module(), directory, config)
+    TlcRun run = ModelCheck.query(files.specDir(), first(), directory, config)
         .around(traces.stream().map(Committed::steps).toList()).withTransitions(graph);
     return Tlc.check(run, result -> {
       try {
@@ -192,7 +192,8 @@ public final class TraceRegression {
   private JobFindings.Regression failure(CheckResult result, String command) throws IOException {
     Outcome outcome = result.outcome();
     Configuration checked = new Configuration(traceName(first()), first().module(), first().cfg());
-    String text = "configuration " + checked.cfg() + ": " + ModelCheck.describe(outcome)
+    String found = ModelCheck.describe(outcome);
+    String text = "configuration " + (found.startsWith(checked.cfg()) ? "" : checked.cfg() + ": ") + found
         + SpecJobs.counterexample(checked, result.spec(), outcome, files, command);
     String trace = SpecJobs.refuted(checked, outcome, text, files).trace();
     return new JobFindings.Regression(List.of(), "", Map.of(), Map.of(), outcome instanceof Outcome.SpecError,
