@@ -12,8 +12,8 @@ import java.util.List;
 
 /**
  * Maintains {@code definitions.json}, which stores a hash of each TLA+ definition and of each mutant's text. The hashes
- * are recorded when the user accepts a spec change, so they reveal later edits. They affect only messages and
- * scheduling, never whether a check passes. Stateless.
+ * are recorded when the user accepts a spec change, so they reveal later edits. They affect messages, the order
+ * of the checks and which mutants are loaded, but never whether a check passes. Stateless.
  */
 public final class Definitions {
   public static final String FILE = "definitions.json";

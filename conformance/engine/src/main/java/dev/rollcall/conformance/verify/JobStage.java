@@ -3,7 +3,7 @@ package dev.rollcall.conformance.verify;
 /** A group of jobs that share a thread pool and a progress display. */
 enum JobStage {
   CHECK_EDITS("edited definitions"),
-  /** Borrows the jobs whose entries TLC cannot load. */
+  /** Borrows the jobs whose entries TLC cannot load, and loads the edited mutants of larger sets. */
   FIND_BROKEN("specification"),
   /** Borrows jobs of {@link #MODEL_CHECK}, until one shows that an edit has changed a state graph. */
   FIND_EDIT("edited definitions"),

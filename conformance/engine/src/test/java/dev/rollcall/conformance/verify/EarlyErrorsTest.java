@@ -65,7 +65,43 @@ class EarlyErrorsTest extends DoorVerification {
   @Test
   void a_mutant_that_does_not_parse_is_blamed_for_it() throws Exception {
     replaceTheLimitWith("(TRUE");
-    assertStopsAt("spec mutant Acquire.limit", "the mutated text in ", "Acquire.limit/Door.tla: line ", "syntax error");
+    assertStopsAt("spec mutant Acquire.limit", MUTANT + ": ", "the mutated text in ", "Acquire.limit/Door.tla: line ",
+        "syntax error");
+  }
+
+  private void moveTheMutantTo(String set) {
+    door.replacing("models.json", "\"quick\", \"violates\": \"UsesAreLimited\"",
+        "\"" + set + "\", \"violates\": \"UsesAreLimited\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"standard, Typo, Typo", "full, (TRUE, syntax error"})
+  void an_edited_mutant_of_a_larger_set_is_loaded_and_not_accepted(String set, String formula, String problem)
+      throws Exception {
+    moveTheMutantTo(set);
+    replaceTheLimitWith(formula);
+    String accepted = Files.readString(door.file(Definitions.FILE));
+    assertStopsAt("spec mutant Acquire.limit", MUTANT, problem);
+    assertOnlyProblem(verification(true).accept(), MUTANT, problem);
+    assertThat(door.file(Definitions.FILE)).hasContent(accepted);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_mutant_of_a_larger_set_is_loaded_only_once_after_an_edit() throws Exception {
+    moveTheMutantTo("standard");
+    Path copy = options("out", 1).files().workDir().resolve("mutants/Acquire.limit/Door.tla");
+    assertThat(verification(true).run().problems()).isEmpty();
+    assertThat(copy).doesNotExist();
+
+    replaceTheLimitWith("uses[c] < MaxUses + 1");
+    assertThat(verification(true).run().problems()).isEmpty();
+    assertThat(copy).content().contains("MaxUses + 1");
+
+    Files.delete(copy);
+    assertThat(verification(true).accept().problems()).isEmpty();
+    assertThat(copy).doesNotExist();
+    assertThat(Definitions.edited(door.manifest().mutants(), door.directory())).isEmpty();
   }
 
   @Test

@@ -79,7 +79,7 @@ public record JobFindings(
       EffectCoverage effects, List<String> faulted, List<Problem> problems)
       implements Finding {}
 
-  /** The result of checking a model on an unpatched TLC. */
+  /** The result of a check that adds no row to the verdict: a model on an unpatched TLC, or loading a mutant. */
   public record Recheck(List<Problem> problems) implements Finding {}
 
   /**
