@@ -1,6 +1,8 @@
 package dev.rollcall.tools.simulate.cluster;
 
 import dev.rollcall.text.Durations;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.PriorityQueue;
@@ -57,7 +59,7 @@ public final class VirtualTime {
 
   /** Formats a time in seconds with two decimals, as in timelines. */
   public static String seconds(Duration time) {
-    return String.format(Locale.ROOT, "%.2f", time.toNanos() / 1e9);
+    return BigDecimal.valueOf(time.toNanos(), 9).setScale(2, RoundingMode.HALF_UP).toPlainString();
   }
 
   /** Schedules an action. If its time has passed, it runs after the tasks that are already due. */
