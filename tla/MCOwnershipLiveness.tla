@@ -75,10 +75,10 @@ WorkResumes == Runs ~> (work = "running" \/ ~Runs)
 FuturesComplete == Calms => <>[](request = "none")
 
 -----------------------------------------------------------------------------
-(* Not proved: TLC checks small instances.  It checks WorkResumes, and these *)
-(* properties with a factory, only without DrainTimeout and Close.           *)
+(* Not proved: TLC checks small instances.  It checks WorkResumes only *)
+(* without DrainTimeout and Close.                                     *)
 
-THEOREM MaxEpoch \in Nat /\ ~HasFactory /\ LiveSpec =>
+THEOREM MaxEpoch \in Nat /\ LiveSpec =>
   /\ TransactionsAreProtocolSteps
   /\ LastRequestWins
   /\ FuturesComplete

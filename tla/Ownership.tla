@@ -15,12 +15,11 @@
 (***************************************************************************)
 EXTENDS Naturals
 
-(* When the lease expires, an election loses its work and its claim, and an actor stops   *)
-(* its work but keeps its claim.  An actor has a listener or a factory.  Only a factory's *)
-(* worker can fail while it runs (Die), and none opens during a leave (StartsAnyway).     *)
-CONSTANTS IsElection, HasFactory
+(* When the lease expires, an election loses its work and its claim, and an actor stops *)
+(* its work but keeps its claim.  An actor's work is the worker that its factory opens. *)
+CONSTANT IsElection
 
-ASSUME IsElection \in BOOLEAN /\ HasFactory \in BOOLEAN /\ ~(IsElection /\ HasFactory)
+ASSUME IsElection \in BOOLEAN
 
 VARIABLES
   (* The member's status, shared by all names. *)
@@ -55,7 +54,7 @@ Runs == MayWork /\ lease
 
 (* An actor whose activation was confirmed starts, even if it has to stop right after. *)
 (* But a leaving member opens no worker, which could take as long as the whole drain.  *)
-StartsAnyway == IsActor /\ (HasFactory => phase = "active")
+StartsAnyway == IsActor /\ phase = "active"
 
 MayBegin == claim = "held" /\ lease /\ (StartsAnyway \/ ending = "none")
 
@@ -234,7 +233,7 @@ Throw ==
 
 (* An open worker reports its failure.  It is closed, and the actor is left to the primary. *)
 Die ==
-  /\ HasFactory
+  /\ IsActor
   /\ work = "running"
   /\ MayWork
   /\ ending' = "abandon"

@@ -72,7 +72,7 @@ FuturesTellTheTruth ==
      /\ IsOpen => request' # "none"]_vars
 
 (* A worker begins to open only while its member is active. *)
-NothingOpensAfterLeave == [][HasFactory /\ Starts => phase = "active"]_vars
+NothingOpensAfterLeave == [][IsActor /\ Starts => phase = "active"]_vars
 
 (* A closed member starts no work and begins no acquisition. *)
 NothingStartsAfterClose ==
