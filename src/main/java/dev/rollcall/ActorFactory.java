@@ -8,7 +8,15 @@ package dev.rollcall;
  * <p>Calls for one actor are serialized, so a worker is closed before the next one is opened. Calls for different
  * actors run concurrently. Calls may block and are never interrupted. If {@link #open} returns while the lease is
  * expired, or after the {@linkplain ClusterMember.Builder#startTimeout start timeout}, the worker is closed
- * immediately. A worker that implements {@link ActorWorker} learns why it is closed, and can report a failure.
+ * immediately. A worker that implements {@link ActorWorker} learns why it is closed, and can report a failure. These
+ * calls are not ordered with the callbacks of the {@link MembershipListener}.
+ *
+ * <p>A leaving member waits up to {@code drainTimeout} for a worker to close before it releases the actor. If that time
+ * elapses, the lease expires or the node is marked as failed, another member may open a worker while this one is still
+ * closing. So a worker writes only with the fence that {@link #open} received, which is safe in all of these cases.
+ *
+ * <p>At most 64 workers close at once, so blocked closes delay further ones. Use the store in {@code close} only for
+ * {@link ActorWorker.CloseReason#HANDOVER}, because it may be unavailable otherwise.
  *
  * <p>An open may wait for the {@linkplain Actors#worker worker} of another actor, provided that the waits form no
  * cycle. If all threads for opening are in use, that worker gets an extra one at once, provided that the open calls
@@ -34,7 +42,8 @@ public interface ActorFactory {
    * @param actor the actor to start
    * @return the worker, whose {@code close} method must stop all of its work. If {@code close} throws, the exception is
    *     logged and the worker is considered closed. Returning null is treated as a failed start
-   * @throws Exception if the actor cannot start; handled like an exception from {@link ActorListener#activated}
+   * @throws Exception if the actor cannot start. It then does not run on this member: the primary moves it to another
+   *     member, or this member retries later
    */
   AutoCloseable open(ActorId actor, Fence fence) throws Exception;
 }

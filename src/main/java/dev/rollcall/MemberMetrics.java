@@ -44,7 +44,7 @@ public interface MemberMetrics {
    * counted after its callback. Other callbacks and futures wait for their counts, but only for a limited time: 50 ms
    * or a second, depending on the thread. A count that is queued behind a slow log line delays them by at most 50 ms.
    *
-   * @param name the name of the listener method
+   * @param name the name of the listener method, or {@code activated} or {@code deactivated} for an actor
    */
   default void event(String name) {}
 

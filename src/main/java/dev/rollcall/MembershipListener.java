@@ -82,8 +82,8 @@ public interface MembershipListener {
 
   /**
    * Invoked when this member's lease has expired. The member holds no role until the lease is renewed. Every expiry is
-   * reported, however brief. This event is never dropped, and is delivered ahead of queued {@link ActorListener}
-   * callbacks. If only the wall clock shows the expiry, as after a suspension, the report can be up to a lease late.
+   * reported, however brief. This event is never dropped. If only the wall clock shows the expiry, as after a
+   * suspension, the report can be up to a lease late.
    *
    * <p>If a log appender or a meter blocks the member's thread, the member can neither renew its lease nor leave. It
    * still invokes this callback, interrupts jobs and stops actors.
@@ -117,8 +117,7 @@ public interface MembershipListener {
 
   /**
    * Invoked after events were dropped because 1,000 callbacks were queued behind a blocked listener. State derived from
-   * earlier events may be stale, so query the member for its view and primary. Lease and actor events are never
-   * dropped.
+   * earlier events may be stale, so query the member for its view and primary. Lease events are never dropped.
    *
    * @param events the number of dropped events
    */

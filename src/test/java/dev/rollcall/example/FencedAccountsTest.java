@@ -20,16 +20,19 @@ class FencedAccountsTest {
 
   @Test
   void the_former_host_of_a_moved_account_cannot_change_its_balance() throws Exception {
+    Members.Host first = new Members.Host();
+    Members.Host next = new Members.Host();
     try (Store store = new MemoryStore();
-        ClusterMember n1 = Members.join(store, "n1");
-        ClusterMember n2 = Members.join(store, "n2")) {
+        ClusterMember n1 = Members.join(store, "n1", next);
+        ClusterMember n2 = Members.join(store, "n2", first)) {
       FencedAccounts accounts = new FencedAccounts(store);
       n2.actors().activate(ACCOUNT).get(60, TimeUnit.SECONDS);
-      Fence old = Members.await(() -> n2.actors().fence(ACCOUNT));
+      Fence old = Members.await(first::fence);
       assertThat(accounts.deposit(ACCOUNT, old, 100)).isEqualTo(100);
 
       Members.crash(n2);
-      Fence current = Members.await(() -> n1.actors().fence(ACCOUNT));
+      Fence current = Members.await(next::fence);
+      assertThat(n1.actors().locate(ACCOUNT).join().orElseThrow().epoch()).isEqualTo(current.token());
       assertThat(accounts.deposit(ACCOUNT, current, 10)).isEqualTo(110);
       assertThatThrownBy(() -> accounts.deposit(ACCOUNT, old, 1)).isInstanceOf(StaleFenceException.class)
           .hasMessageContaining("in epoch 1, which has ended");

@@ -59,13 +59,16 @@ class FencedLedgerTest {
 
   @Test
   void the_former_host_of_a_moved_actor_cannot_append_to_the_ledger() throws Exception {
-    try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
+    Members.Host first = new Members.Host();
+    Members.Host next = new Members.Host();
+    try (ClusterMember n1 = Members.join(store, "n1", next); ClusterMember n2 = Members.join(store, "n2", first)) {
       n2.actors().activate(WRITER).get(60, TimeUnit.SECONDS);
-      Fence old = Members.await(() -> n2.actors().fence(WRITER));
+      Fence old = Members.await(first::fence);
       assertThat(ledger.append(old, "at n2")).isEqualTo(1);
 
       Members.crash(n2);
-      assertThat(ledger.append(Members.await(() -> n1.actors().fence(WRITER)), "at n1")).isEqualTo(2);
+      assertThat(ledger.append(Members.await(next::fence), "at n1")).isEqualTo(2);
+      assertThat(n1.actors().locate(WRITER).join().orElseThrow().host().node()).isEqualTo(n1.node());
       assertThatThrownBy(() -> ledger.append(old, "at n2, too late")).isInstanceOf(StaleFenceException.class)
           .hasMessageContaining("in epoch " + old.token() + ", which has ended");
     }

@@ -1,5 +1,7 @@
 package dev.rollcall.example;
 
+import dev.rollcall.ActorFactory;
+import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
@@ -19,11 +21,29 @@ final class Members {
   private Members() {}
 
   static ClusterMember join(Store store, String id) throws Exception {
-    ClusterMember member =
-        ClusterMember.builder("example", NodeId.of(id), store).config(CONFIG).hostsActors(true)
-            .leaveOnClose(Duration.ZERO).start();
+    return join(store, id, (actor, fence) -> () -> {});
+  }
+
+  static ClusterMember join(Store store, String id, ActorFactory workers) throws Exception {
+    ClusterMember member = ClusterMember.builder("example", NodeId.of(id), store).config(CONFIG).actorFactory(workers)
+        .leaveOnClose(Duration.ZERO).start();
     member.join().get(60, TimeUnit.SECONDS);
     return member;
+  }
+
+  /** An actor factory for one actor, which keeps the fence of its open worker. */
+  static final class Host implements ActorFactory {
+    private volatile Optional<Fence> fence = Optional.empty();
+
+    @Override
+    public AutoCloseable open(ActorId actor, Fence received) {
+      fence = Optional.of(received);
+      return () -> fence = Optional.empty();
+    }
+
+    Optional<Fence> fence() {
+      return fence;
+    }
   }
 
   /** Closes the member without leaving, which the other members treat as a crash. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
@@ -74,13 +73,11 @@ class ActorMetersTest {
   @Test
   void a_failed_actor_start_and_the_resulting_migration_are_counted() throws Exception {
     AtomicBoolean isFirst = new AtomicBoolean(true);
-    ClusterMember n1 = measured(builder -> builder.actorListener(new ActorListener() {
-      @Override
-      public void activated(ActorId actor, long epoch) {
-        if (isFirst.getAndSet(false)) {
-          throw new IllegalStateException("injected failure");
-        }
+    ClusterMember n1 = measured(builder -> builder.actorFactory((actor, fence) -> {
+      if (isFirst.getAndSet(false)) {
+        throw new IllegalStateException("injected failure");
       }
+      return () -> {};
     }));
     join("n2", builder -> builder);
     assertThat(registry.get("rollcall.actors.start.failures").counter().count()).isZero();

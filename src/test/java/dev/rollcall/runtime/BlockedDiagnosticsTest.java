@@ -118,7 +118,7 @@ class BlockedDiagnosticsTest {
   }
 
   @Test
-  void actor_callbacks_do_not_block_the_listener_thread() {
+  void a_close_or_open_that_throws_does_not_block_its_thread() {
     start(all -> all);
     n1.listener().onEvent(this::stopAndThrow);
 

@@ -225,19 +225,36 @@ class CloseTest {
   void closing_a_member_from_a_callback_defers_the_final_callbacks_until_that_callback_returns() throws Exception {
     ClusterMember member = primaryWithAnActor(LONG_LEASE);
     listener.onEvent(event -> {
+      if (event.equals("joined n2")) {
+        member.close();
+      }
+    });
+    checks.start(plainMember(cluster, "n2")).join();
+    listener.await("primaryLost n1");
+    listener.await("deactivated a 1");
+    assertThat(listener.events()).containsOnlyOnce("deactivated a 1", "leaseLost")
+        .containsSubsequence("joined n2", "leaseLost");
+    assertThat(listener.hadOverlappingCallbacks()).isFalse();
+  }
+
+  @Test
+  void closing_a_member_from_an_open_closes_that_worker_too_once_it_has_opened() throws Exception {
+    ClusterMember member = primaryWithAnActor(LONG_LEASE);
+    listener.onEvent(event -> {
       if (event.equals("activated b 1")) {
         member.close();
       }
     });
     member.actors().activate(ActorId.of("b"));
-    listener.await("primaryLost n1");
+    List.of("primaryLost n1", "deactivated a 1", "deactivated b 1").forEach(listener::await);
     assertThat(listener.events()).containsOnlyOnce("deactivated a 1", "deactivated b 1", "leaseLost")
         .containsSubsequence("activated b 1", "leaseLost");
+    assertThat(listener.hadOverlappingCallbacks()).isFalse();
   }
 
   private ClusterMember primaryWithAnActor(MembershipConfig config) throws Exception {
     ClusterMember member = checks.start(
-        plainMember(cluster, "n1", link).config(config).actorListener(listener).leaveOnClose(Duration.ZERO), listener);
+        plainMember(cluster, "n1", link).config(config).actorFactory(listener).leaveOnClose(Duration.ZERO), listener);
     member.join().get(1, MINUTES);
     listener.await("primaryElected n1");
     member.actors().activate(ActorId.of("a")).get(1, MINUTES);

@@ -107,13 +107,13 @@ class EventOrderTest {
   }
 
   @Test
-  void the_start_of_an_actor_precedes_the_loss_of_the_lease() {
+  void a_worker_is_closed_as_soon_as_it_has_opened_if_the_lease_has_expired_during_its_count() {
     ManualMember.join(n2);
     blockIn("activated");
 
     n2.driver().actors().activate(ActorId.of("cart"));
 
-    assertThat(timeline).containsSubsequence("activated cart 1", "leaseLost");
+    assertThat(timeline).contains("leaseLost").endsWith(UNBLOCKED, "activated cart 1", "deactivated cart 1");
   }
 
   @ParameterizedTest

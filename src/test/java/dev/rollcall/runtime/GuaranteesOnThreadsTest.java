@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
@@ -134,25 +133,6 @@ class GuaranteesOnThreadsTest {
 
     assertThat(failed.get(1, MINUTES)).containsExactly(true, true, false);
     await("the earlier campaign has ended").until(earlier::isDone);
-  }
-
-  @Test
-  void actor_callbacks_do_not_overlap_when_one_waits_for_another_activation() throws Exception {
-    RecordingListener listener = new RecordingListener();
-    ClusterMember n1 = cluster.start("n1", checks.with(builder -> builder.actorListener(listener))).member();
-    Actors actors = n1.actors();
-    listener.onEvent(event -> {
-      if (event.startsWith("activated parent")) {
-        actors.activate(ActorId.of(event.split(" ", -1)[1].replace("parent", "child"))).join();
-      }
-    });
-
-    for (int i = 0; i < 50; i++) {
-      actors.activate(ActorId.of("parent" + i));
-      listener.await("activated child" + i + " 1");
-    }
-
-    assertThat(listener.hadOverlappingCallbacks()).isFalse();
   }
 
   @ParameterizedTest

@@ -11,7 +11,6 @@ import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritablePlacements;
-import dev.rollcall.runtime.dispatch.Events;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -27,8 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests cases of docs/guarantees.md that no scenario of the simulator has. The callbacks of n1 stay queued
- * until {@link #runCallbacks} is called.
+ * Tests cases of docs/guarantees.md that no scenario of the simulator has. The callbacks, opens and closes of n1
+ * stay queued until {@link #runCallbacks} is called.
  */
 class GuaranteesTest {
   private static final ActorId A = ActorId.of("a");
@@ -89,7 +88,7 @@ class GuaranteesTest {
   }
 
   @Test
-  void an_actor_moved_by_a_callback_starts_elsewhere_only_after_its_stop_callback() {
+  void an_actor_moved_by_an_open_starts_elsewhere_only_after_its_worker_has_closed() {
     actors.activate(A).join();
     List<Boolean> ranElsewhere = new ArrayList<>();
     on("activated b 1", () -> {
@@ -107,7 +106,7 @@ class GuaranteesTest {
   }
 
   @Test
-  void a_callback_that_waits_for_a_move_runs_the_stop_callback_of_that_actor_inline() {
+  void an_open_that_waits_for_a_move_closes_the_worker_of_that_actor_inline() {
     actors.activate(A).join();
     List<String> deliveredByThen = new ArrayList<>();
     on("activated b 1", () -> {
@@ -135,23 +134,6 @@ class GuaranteesTest {
     runCallbacks();
 
     assertThat(n1.listener().events()).containsExactly("activated a 1", "deactivated a 1", "activated a 2");
-  }
-
-  @Test
-  void the_lease_lost_callback_overtakes_queued_actor_callbacks() {
-    activate(Events.MAX_PENDING + 1);
-    runCallbacks();
-    n1.listener().clear();
-    actors.running().keySet().forEach(actors::deactivate);
-    link.cut();
-    n1.advance(LEASE.plus(SOON));
-    link.heal();
-    n1.advance(LEASE);
-
-    runCallbacks();
-
-    List<String> delivered = n1.listener().events().stream().filter(event -> !event.startsWith("primary")).toList();
-    assertThat(delivered).startsWith("leaseLost").endsWith("leaseRegained").hasSize(Events.MAX_PENDING + 3);
   }
 
   @Test

@@ -74,7 +74,7 @@ class LostWorkWatchTest {
     losePlacement();
     ManualMember.advance(LEASE.multipliedBy(3), member);
 
-    member.listener().onEvent(activated -> {
+    member.listener().onEvent(open -> {
       for (int i = 0; i < 100; i++) {
         member.pauseFor(ManualMember.SETTINGS.pollInterval().multipliedBy(2));
         member.driver().run();
@@ -109,7 +109,7 @@ class LostWorkWatchTest {
   @Test
   void an_executor_whose_task_an_error_has_aborted_does_not_excuse_stuck_work() {
     Dispatcher dispatcher = member.core().dispatcher;
-    dispatcher.actorThreads.add(() -> {
+    dispatcher.closingThreads.add(() -> {
       assertThat(dispatcher.isBusy(false)).isTrue();
       runOutOfMemory();
     });
@@ -122,16 +122,16 @@ class LostWorkWatchTest {
   void a_callback_that_an_error_has_aborted_is_not_reported_as_blocked() throws InterruptedException {
     RunningCallbacks callbacks = new RunningCallbacks(member.core(), member.core().owner);
     assertThatThrownBy(() -> callbacks.runAndExit(() -> {
-      callbacks.enter("activated", ActorId.of("on-a-pool-thread"));
+      callbacks.enter("the open", ActorId.of("on-a-pool-thread"));
       runOutOfMemory();
     })).isInstanceOf(OutOfMemoryError.class);
-    Thread died = new Thread(() -> callbacks.enter("activated", ActorId.of("on-a-dead-thread")));
+    Thread died = new Thread(() -> callbacks.enter("the open", ActorId.of("on-a-dead-thread")));
     died.start();
     died.join();
 
     member.pauseFor(LEASE.multipliedBy(2));
 
-    assertThat(callbacks.complaint(actor -> "")).isEmpty();
+    assertThat(callbacks.complaint("the application", actor -> "")).isEmpty();
   }
 
   @Test

@@ -1,24 +1,32 @@
 package dev.rollcall.runtime;
 
+import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
+import dev.rollcall.Fence;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PrimaryInfo;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 
-/** Records each callback as a line such as {@code joined n1}, and detects overlapping callbacks. */
-public final class RecordingListener implements MembershipListener, ActorListener {
+/**
+ * Records each callback as a line such as {@code joined n1}. As an actor factory, it records {@code activated a 1} when
+ * a worker opens, and {@code deactivated a 1} when it closes. Detects an overlap of two membership callbacks, or of two
+ * calls for one actor.
+ */
+public final class RecordingListener implements MembershipListener, ActorFactory {
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final List<MembershipChange> changes = new CopyOnWriteArrayList<>();
   private final List<String> threads = new CopyOnWriteArrayList<>();
-  private final AtomicInteger inside = new AtomicInteger();
+  private final AtomicInteger inListener = new AtomicInteger();
+  private final Map<ActorId, AtomicInteger> inActors = new ConcurrentHashMap<>();
   private volatile boolean concurrent;
   private volatile Consumer<String> onEvent = event -> {};
   private volatile MembershipListener next = MembershipListener.SILENT;
@@ -61,8 +69,14 @@ public final class RecordingListener implements MembershipListener, ActorListene
   }
 
   private void record(String event, Object about) {
+    record(event, about, inListener);
+  }
+
+  private void record(String event, Object about, AtomicInteger inside) {
     String line = (event + " " + about).strip();
-    concurrent |= inside.getAndIncrement() > 0;
+    if (inside.getAndIncrement() > 0) {
+      concurrent = true;
+    }
     try {
       events.add(line);
       threads.add(Thread.currentThread().getName());
@@ -145,12 +159,9 @@ public final class RecordingListener implements MembershipListener, ActorListene
   }
 
   @Override
-  public void activated(ActorId actor, long epoch) {
-    record("activated", actor + " " + epoch);
-  }
-
-  @Override
-  public void deactivated(ActorId actor, long epoch) {
-    record("deactivated", actor + " " + epoch);
+  public AutoCloseable open(ActorId actor, Fence fence) {
+    AtomicInteger inActor = inActors.computeIfAbsent(actor, any -> new AtomicInteger());
+    record("activated", actor + " " + fence.token(), inActor);
+    return () -> record("deactivated", actor + " " + fence.token(), inActor);
   }
 }

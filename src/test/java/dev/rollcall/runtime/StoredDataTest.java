@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterLock.Held;
+import dev.rollcall.LeastLoaded;
+import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.doctor.Doctor;
 import dev.rollcall.protocol.journal.JournalReader;
+import dev.rollcall.protocol.schema.Availability;
 import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Receipt;
+import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.NodeStatus;
 import dev.rollcall.status.StatusReader;
@@ -62,6 +68,7 @@ class StoredDataTest {
   private static final String OF_PREVIEW_10 = "format-1-of-c176913e";
   private static final String OF_PREVIEW_11 = "format-1-of-49e97f29";
   private static final String OF_84397C41 = "format-1-of-84397c41";
+  private static final String OF_A166B516 = "format-1-of-a166b516";
   private static final Keys KEYS = new Keys("orders");
   private static final ActorId VACATED = ActorId.of("cart-1");
   private static final List<ActorId> PLACED =
@@ -119,7 +126,7 @@ class StoredDataTest {
   @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68", WITH_LOCKS + ", 71",
       WITH_WAITERS + ", 72", OF_PREVIEW_5 + ", 79", OF_PREVIEW_6 + ", 83", OF_PREVIEW_7 + ", 86",
       OF_PREVIEW_8 + ", 93", OF_PREVIEW_9 + ", 84", OF_PREVIEW_10 + ", 87", OF_PREVIEW_11 + ", 72",
-      OF_84397C41 + ", 80"})
+      OF_84397C41 + ", 80", OF_A166B516 + ", 77"})
   void all_journal_events_of_an_earlier_build_are_readable(String name, long events) throws IOException {
     JournalReader journal = new JournalReader(open(name), KEYS);
     assertThat(journal.read(Versionstamp.NONE, Long.MAX_VALUE, event -> {})).isEqualTo(events);
@@ -160,7 +167,7 @@ class StoredDataTest {
   @ParameterizedTest
   @CsvSource({WITH_LOCKS + ", 1", WITH_WAITERS + ", 2", OF_PREVIEW_5 + ", 2", OF_PREVIEW_6 + ", 2",
       OF_PREVIEW_7 + ", 2", OF_PREVIEW_8 + ", 2", OF_PREVIEW_9 + ", 2", OF_PREVIEW_10 + ", 2",
-      OF_PREVIEW_11 + ", 2", OF_84397C41 + ", 2"})
+      OF_PREVIEW_11 + ", 2", OF_84397C41 + ", 2", OF_A166B516 + ", 2"})
   void a_member_takes_over_actors_and_continues_lock_terms_from_the_data_of_an_earlier_build(String name,
       long orderTerm) throws IOException {
     MemoryStore store = open(name);
@@ -189,7 +196,7 @@ class StoredDataTest {
 
   @ParameterizedTest
   @ValueSource(strings = {OF_PREVIEW_6, OF_PREVIEW_7, OF_PREVIEW_8, OF_PREVIEW_9, OF_PREVIEW_10, OF_PREVIEW_11,
-      OF_84397C41})
+      OF_84397C41, OF_A166B516})
   void a_member_takes_over_the_claim_of_a_process_that_died_before_it_placed_the_required_actors(String name)
       throws IOException {
     MemoryStore store = open(name);
@@ -209,6 +216,24 @@ class StoredDataTest {
     assertThat(new Doctor(store, "search").examine().orElseThrow().defects()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"ANY, 1 0.01 4, 01", "ACTIVATED, 1 0.01 4 none, 00"})
+  void a_member_writes_the_protocol_level_and_the_availability_of_the_previous_release(Hosting hosting, String tag,
+      String isHost) {
+    MemoryStore store = new MemoryStore();
+    ManualMember n1 = new ManualMember("n1", store, hosting, ManualMember.SETTINGS, new LeastLoaded(), Runnable::run);
+    ManualMember.join(n1);
+    n1.driver().actors().activate(VACATED).join();
+    n1.advance(ManualMember.SETTINGS.pollInterval());
+
+    Registry registry = new Registry(store.snapshot(), n1.context().keys());
+    NodeId node = n1.context().self();
+    assertThat(registry.existingRecord(node).tags().values()).containsEntry("rollcall", tag);
+    assertThat(Kinds.AVAILABILITY.get(registry, node).map(Availability::encode))
+        .as("version, incarnation, state, and whether it is a host")
+        .contains(bytes("01" + "0000000000000002" + "00" + isHost));
+  }
+
   /** Identical encodings let members of both builds run side by side during a rolling upgrade. */
   @ParameterizedTest
   @CsvSource({
@@ -223,7 +248,8 @@ class StoredDataTest {
       OF_PREVIEW_9 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       OF_PREVIEW_10 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       OF_PREVIEW_11 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
-      OF_84397C41 + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
+      OF_84397C41 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
+      OF_A166B516 + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
   void values_of_an_earlier_build_are_reencoded_to_the_same_bytes(String name, String kinds) throws IOException {
     Set<String> compared = new HashSet<>();
     entries(name).forEach((key, value) -> REENCODERS.forEach((kind, reencoder) -> {

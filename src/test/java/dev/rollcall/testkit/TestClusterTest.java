@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.Election;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Latches;
@@ -50,12 +50,10 @@ class TestClusterTest {
     Latches.await(released);
   }
 
-  private static ActorListener onActivated(Consumer<ActorId> callback) {
-    return new ActorListener() {
-      @Override
-      public void activated(ActorId actor, long epoch) {
-        callback.accept(actor);
-      }
+  private static ActorFactory onOpen(Consumer<ActorId> callback) {
+    return (actor, fence) -> {
+      callback.accept(actor);
+      return () -> {};
     };
   }
 
@@ -99,7 +97,7 @@ class TestClusterTest {
         .forEach(i -> TestNodeTest.retry(() -> first.member().actors().place(ActorId.of("shard-" + i))));
     cluster.awaitSettled();
     assertThat(new StatusReader(cluster.store(), cluster.name()).read().orElseThrow().actorsPlaced()).isEqualTo(50);
-    cluster.start(2, (builder, store) -> builder.actorListener(onActivated(started::add)).start());
+    cluster.start(2, (builder, store) -> builder.actorFactory(onOpen(started::add)).start());
     first.crash();
     cluster.awaitSettled();
     assertThat(started).hasSize(50);
@@ -133,10 +131,10 @@ class TestClusterTest {
   }
 
   @Test
-  void the_timeout_message_shows_each_node_and_the_stack_of_a_blocked_callback() {
+  void the_timeout_message_shows_each_node_and_the_stack_of_a_blocked_open() {
     TestNode host =
         cluster.start("host",
-            (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
+            (builder, store) -> builder.actorFactory(onOpen(a -> stuckInApplication())).start());
     List<TestNode> others = cluster.start(2);
     TestNodeTest.retry(() -> host.member().actors().activate(CART));
     Latches.await(entered);
@@ -145,7 +143,7 @@ class TestClusterTest {
     assertUnsettledBecause("timed out after 50 ms waiting until the cluster has settled: ",
         "host is starting or stopping cart", "host: no fault, ACTIVE, primary, lease ", "LISTENER_BLOCKED: ",
         "actors starting or stopping: cart", "n1: cut off, ACTIVE, no lease", "STORE_UNREACHABLE: ", "n2: crashed",
-        "thread rollcall-" + cluster.name() + "-host-listener is TIMED_WAITING", "stuckInApplication");
+        "thread rollcall-" + cluster.name() + "-host-open is TIMED_WAITING", "stuckInApplication");
     assertThat(cluster.toString()).as("idle threads").doesNotContain("getTask");
     released.countDown();
     cluster.awaitSettled();
@@ -187,7 +185,7 @@ class TestClusterTest {
   void closing_the_cluster_ends_hung_calls_and_blocked_callbacks_and_leaks_no_thread() {
     TestNode host =
         cluster.start("host",
-            (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
+            (builder, store) -> builder.actorFactory(onOpen(a -> stuckInApplication())).start());
     TestNodeTest.retry(() -> host.member().actors().activate(CART));
     host.member().election("job").whileLeading(() -> TimeUnit.DAYS.sleep(1));
     Latches.await(entered);

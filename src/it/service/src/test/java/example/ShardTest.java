@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorWorker.CloseReason;
-import dev.rollcall.Actors;
+import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.store.Bytes;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests how a shard's worker shuts down. Most tests create and close the worker directly, but use the fencing token of
- * a real member.
+ * Tests how a shard's worker shuts down. Most tests create and close the worker directly, but use the fence that the
+ * factory of a real member received.
  */
 @Timeout(60)
 class ShardTest {
@@ -37,10 +37,13 @@ class ShardTest {
 
   @BeforeEach
   void open() {
-    node = cluster.start(1).get(0);
-    Actors actors = node.member().actors();
-    actors.activate(ID).join();
-    shard = new Shard(node.store(), "orders", ID, actors.fence(ID).orElseThrow());
+    CompletableFuture<Fence> received = new CompletableFuture<>();
+    node = cluster.start("n1", (builder, store) -> builder.actorFactory((id, fence) -> {
+      received.complete(fence);
+      return () -> {};
+    }).start());
+    node.member().actors().activate(ID).join();
+    shard = new Shard(node.store(), "orders", ID, received.join());
     cluster.await("the shard has begun to work", () -> shard.rounds() > 0);
   }
 

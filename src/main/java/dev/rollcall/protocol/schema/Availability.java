@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param incarnation the publishing incarnation; a later one counts as {@link State#OPEN} until it publishes its own
  *     status
- * @param isHost whether the process has {@link Hosting#ANY}; only the previous release reads it
+ * @param isHost whether the process has {@link Hosting#ANY}; part of the stored format, but not used
  */
 @SuppressWarnings("EnumOrdinal") // The ordinal of a state is its code in the store, so new states must come last.
 public record Availability(long incarnation, State state, boolean isHost) {

@@ -9,13 +9,13 @@ import dev.rollcall.Tags;
 public enum Hosting {
   /** The member is a <em>host</em>: it accepts all actors. */
   ANY,
-  /** The member runs only the actors that it activates itself, because its application has no actor callbacks. */
+  /** The member runs only the actors that it activates itself, because its application has no actor factory. */
   ACTIVATED,
   NONE;
 
   private static final String NO_HOST = "none";
 
-  /** The previous release writes this for {@link #ACTIVATED}, and places actors on such a node as a last resort. */
+  /** Means the same as {@link #NO_HOST}. It is read, but never written. */
   private static final String LAST_RESORT = "last";
 
   /**

@@ -9,9 +9,8 @@ import java.util.function.Function;
 /**
  * Where a member's work runs. Immutable; as thread-safe as its components.
  *
- * @param callbackExecutor invokes the listeners and the drain hook, and completes futures, one task at a time
- * @param actorExecutor the application's executor for actor callbacks. If empty, a listener's callbacks run in event
- *     order, and a factory's in the {@code pool}
+ * @param callbackExecutor invokes the listener and the drain hook, and completes futures, one task at a time
+ * @param actorExecutor the application's executor for opening and closing workers; if empty, the {@code pool} does that
  * @param workers the executor for {@link Purpose#ACTORS}
  * @param pool creates the executor for each other purpose
  * @param spare runs the tasks that another executor rejects; may reject them too

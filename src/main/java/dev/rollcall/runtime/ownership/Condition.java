@@ -10,7 +10,7 @@ import dev.rollcall.runtime.ownership.MemberStatus.Phase;
 
 /** The guards of the {@link OwnershipAction transitions}. Each is a conjunct in {@code Ownership.tla}. */
 public enum Condition {
-  ACTOR, FACTORY, ELECTION,
+  ACTOR, ELECTION,
   LEASE, NO_LEASE, OUT, ACTIVE, JOINED, NOT_CLOSED,
   FREE, HELD, CLAIMED, MARKED, MAY_WORK, RUNS, MOVABLE, MAY_YIELD, UNMARKED_WISH,
   IN_FLIGHT, ACQUISITION, RELEASE, PAUSED,
@@ -20,7 +20,6 @@ public enum Condition {
   boolean holds(Variables v) {
     return switch (this) {
       case ACTOR -> !v.isElection;
-      case FACTORY -> v.kind == MemberStatus.Kind.FACTORY_ACTOR;
       case ELECTION -> v.isElection;
 
       case LEASE -> v.lease;

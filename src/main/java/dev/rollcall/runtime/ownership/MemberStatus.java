@@ -2,20 +2,15 @@ package dev.rollcall.runtime.ownership;
 
 /**
  * The member-wide state that all entries of an ownership table share. Immutable. TLA+: the variables {@code phase} and
- * {@code lease}, and the specification's constants.
+ * {@code lease}, and the specification's constant.
  *
  * @param lease whether the member's lease is valid
  */
 public record MemberStatus(Kind kind, Phase phase, boolean lease) {
   /** The kinds of things that a member can own. */
   public enum Kind {
-    /** An actor with a listener. When the lease expires, its work stops, but the member keeps the claim. */
+    /** An actor. When the lease expires, its work stops, but the member keeps the claim. */
     ACTOR,
-    /**
-     * An actor whose worker comes from the application's factory. It is like {@link #ACTOR}, except that a worker can
-     * fail while it runs, and none opens during a leave. TLA+: {@code HasFactory}.
-     */
-    FACTORY_ACTOR,
     /**
      * An election. When the lease expires, the leader's work stops and leadership is lost. TLA+: {@code IsElection}.
      */

@@ -32,8 +32,8 @@ import java.util.function.Predicate;
  * Moves this member's actors to less loaded members, a few at a time, so that a new node gets its share. Rebalancing
  * starts once no host has joined or left for two leases, because a rolling restart moves enough actors by itself;
  * {@link HostChurn} bounds that wait. Explicitly activated actors stay, because they may serve as locks. Nothing moves
- * while callbacks are queued, because the listener could not stop an actor in time, or while hosts have
- * {@linkplain StrategyAgreement different strategies}.
+ * while callbacks are queued, because the listener may share its thread with the workers that have to close, or while
+ * hosts have {@linkplain StrategyAgreement different strategies}.
  *
  * <p>Each round asks the strategy about a sample. If that shows no overload, a custom strategy is also asked about all
  * other actors; see {@link MisplacedActors}.

@@ -90,9 +90,6 @@ final class StrategyAgreement {
   }
 
   private Optional<String> objection(NodeId node, NodeRecord record, @Nullable StatedStrategy stated) {
-    if (record.isHost() && !record.statesStrategy()) {
-      return Optional.of(node + " runs a release that does not state its strategy");
-    }
     return Optional.ofNullable(stated).filter(other -> other.incarnation() == record.incarnation())
         .map(StatedStrategy::description).filter(other -> !other.equals(strategy)).map(other -> node + " has " + other);
   }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterMember;
+import dev.rollcall.Fence;
 import dev.rollcall.runtime.MemberChecks;
 import dev.rollcall.testkit.TestCluster;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that an actor executor runs the callbacks of different actors concurrently. */
+/** Tests that an actor executor opens the workers of different actors concurrently. */
 class ActorExecutorTest {
   private static final List<ActorId> ACTORS = IntStream.range(0, 8).mapToObj(i -> ActorId.of("a" + i)).toList();
 
@@ -41,34 +41,21 @@ class ActorExecutorTest {
     threads.shutdown();
   }
 
-  private final class Slow implements ActorListener {
-    @Override
-    public void activated(ActorId actor, long epoch) {
-      starting.countDown();
-      try {
-        mayStart.await();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-      events.add("activated " + actor);
-    }
-
-    @Override
-    public void deactivated(ActorId actor, long epoch) {
-      events.add("deactivated " + actor);
-    }
+  private AutoCloseable openSlowly(ActorId actor, Fence fence) throws InterruptedException {
+    starting.countDown();
+    mayStart.await();
+    events.add("opened " + actor);
+    return () -> events.add("closed " + actor);
   }
 
   @Test
-  void an_actor_callback_that_waits_for_its_member_to_leave_gets_an_exception() throws Exception {
+  void an_open_that_waits_for_its_member_to_leave_gets_an_exception() throws Exception {
     CompletableFuture<ClusterMember> started = new CompletableFuture<>();
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
     ClusterMember member =
-        cluster.start("n1", checks.with(builder -> builder.actorExecutor(threads).actorListener(new ActorListener() {
-          @Override
-          public void activated(ActorId actor, long epoch) {
-            thrown.complete(catchThrowable(() -> started.join().leave().join()));
-          }
+        cluster.start("n1", checks.with(builder -> builder.actorExecutor(threads).actorFactory((actor, fence) -> {
+          thrown.complete(catchThrowable(() -> started.join().leave().join()));
+          return () -> {};
         }))).member();
     started.complete(member);
     member.actors().activate(ACTORS.get(0)).join();
@@ -77,8 +64,8 @@ class ActorExecutorTest {
 
   @Test
   void actors_start_in_parallel_on_their_executor_without_delaying_other_events() throws Exception {
-    ClusterMember member =
-        cluster.start("n1", checks.with(builder -> builder.actorListener(new Slow()).actorExecutor(threads))).member();
+    ClusterMember member = cluster
+        .start("n1", checks.with(builder -> builder.actorFactory(this::openSlowly).actorExecutor(threads))).member();
     ACTORS.forEach(actor -> member.actors().activate(actor).join());
     starting.await();
     cluster.start("n2", checks);
@@ -88,7 +75,7 @@ class ActorExecutorTest {
     member.leave().join();
     assertThat(events).as("leaving waits for all of them").hasSize(2 * ACTORS.size());
     for (ActorId actor : ACTORS) {
-      assertThat(events).containsSubsequence("activated " + actor, "deactivated " + actor);
+      assertThat(events).containsSubsequence("opened " + actor, "closed " + actor);
     }
   }
 }

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
@@ -189,13 +188,6 @@ class ActorFactoryOnThreadsTest {
     for (int i = 0; i < 4; i++) {
       assertThat(n1.actors().place(ActorId.of("shard-" + i)).get(1, MINUTES).host().node()).isEqualTo(n2.node());
     }
-  }
-
-  @Test
-  void starting_a_member_fails_if_it_has_both_an_actor_factory_and_an_actor_listener() {
-    assertThatThrownBy(
-        () -> joined("n1", builder -> builder.actorListener(new ActorListener() {}).actorFactory(this::open)))
-        .isInstanceOf(IllegalStateException.class).hasMessageContaining("both an actorFactory and an actorListener");
   }
 
   @Test

@@ -32,7 +32,7 @@ class ActorReleaseTest {
   private final MemoryStore store = new MemoryStore();
   private final HookedLink link = new HookedLink(store);
   private final Queue<Runnable> calls = new ArrayDeque<>();
-  /** A member whose callbacks are queued until {@link #runCallbacks} is called. */
+  /** A member whose callbacks, opens and closes are queued until {@link #runCallbacks} is called. */
   private final ManualMember n1 =
       new ManualMember("n1", link, calls::add, Runnable::run, Runnable::run, new LeastLoaded());
   private final ManualMember n2 = new ManualMember("n2", store);
@@ -56,7 +56,7 @@ class ActorReleaseTest {
   }
 
   @Test
-  void a_deactivated_actor_stays_placed_until_its_stop_callback_has_returned() {
+  void a_deactivated_actor_stays_placed_until_its_worker_has_closed() {
     Actors actors = activateOnN1();
     CompletableFuture<Void> deactivated = actors.deactivate(A);
     assertThat(actors.runs(A)).isFalse();
@@ -180,7 +180,7 @@ class ActorReleaseTest {
   }
 
   @Test
-  void a_stop_callback_gets_an_exception_instead_of_a_deadlock_if_it_awaits_a_request_for_its_own_actor() {
+  void a_close_gets_an_exception_instead_of_a_deadlock_if_it_awaits_a_request_for_its_own_actor() {
     Actors actors = activateOnN1();
     List<Throwable> thrown = new ArrayList<>();
     n1.listener().onEvent(event -> {
@@ -221,7 +221,7 @@ class ActorReleaseTest {
   }
 
   @Test
-  void no_actor_is_rebalanced_while_the_listener_is_blocked() {
+  void no_actor_is_rebalanced_while_the_thread_that_the_listener_shares_with_the_workers_is_blocked() {
     ManualMember.join(n1, n2);
     IntStream.range(0, 40).forEach(i -> n2.driver().actors().activate(ActorId.of("a" + i)).join());
     n2.driver().leave();

@@ -101,7 +101,7 @@ class ActorsInDoubtTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_move_or_deactivation_from_the_start_callback_is_retried_if_its_commit_is_lost(boolean moves) {
+  void a_move_or_deactivation_from_an_open_is_retried_if_its_commit_is_lost(boolean moves) {
     n1.listener().onEvent(event -> {
       if (event.equals("activated a 1")) {
         withLostCommits(moves ? () -> actors.move(A, n2.context().self()) : () -> actors.deactivate(A));

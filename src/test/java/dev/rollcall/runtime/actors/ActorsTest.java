@@ -197,7 +197,7 @@ class ActorsTest {
   }
 
   @Test
-  void the_listener_is_notified_exactly_once_of_each_activation_and_deactivation() {
+  void each_activation_opens_one_worker_and_each_deactivation_closes_it() {
     ManualMember n1 = joined(new ManualMember("n1", store));
     Actors actors = n1.driver().actors();
     actors.activate(A).join();
@@ -339,7 +339,7 @@ class ActorsTest {
   }
 
   @Test
-  void an_actor_whose_stop_callback_is_blocked_moves_after_the_drain_timeout_and_is_fenced_off() {
+  void an_actor_whose_close_is_blocked_moves_after_the_drain_timeout_and_is_fenced_off() {
     Blockable callbackExecutor = new Blockable();
     ManualMember n1 =
         new ManualMember("n1", store, callbackExecutor, Runnable::run, Runnable::run, new LeastLoaded());
@@ -354,7 +354,7 @@ class ActorsTest {
     Duration drain = ManualMember.SETTINGS.drainTimeout();
     ManualMember.advance(drain.minus(LEASE), n1, n2);
     assertThat(n2.listener().events()).doesNotContain("activated a 2");
-    assertThat(n1.driver().actors().runs(A)).as("it stopped before the listener was notified").isFalse();
+    assertThat(n1.driver().actors().runs(A)).as("it stopped before its worker was closed").isFalse();
     ManualMember.advance(LEASE.multipliedBy(3), n1, n2);
     assertThat(n1.listener().events()).doesNotContain("deactivated a 1");
     assertThat(n2.listener().events()).contains("activated a 2");

@@ -206,7 +206,7 @@ class BlockedWorkersTest {
     n1.advance(CONFIG.leaseDuration().plus(STEP));
 
     assertThat(closing).hasSize(1);
-    assertThat(health().complaints().toString()).contains("the listener has been in deactivated of cart");
+    assertThat(health().complaints().toString()).contains("the application has been in the close of cart");
   }
 
   @Test

@@ -78,7 +78,7 @@ class FailureCausesTest {
   @Test
   void the_primary_names_the_exception_of_a_listener() {
     assertThat(issuesDuringBackoff(cluster.joinBroken("n1")))
-        .allMatch(text -> text.endsWith("activated threw: java.lang.IllegalStateException: injected failure"));
+        .allMatch(text -> text.endsWith("the actor factory threw: java.lang.IllegalStateException: injected failure"));
   }
 
   @Test

@@ -237,7 +237,7 @@ class ShardedWorkerTest {
   }
 
   @Test
-  void a_host_does_not_restart_an_actor_until_the_start_callback_that_timed_out_has_returned() {
+  void a_host_does_not_restart_an_actor_until_the_open_that_timed_out_has_returned() {
     startTimeout = Optional.of(POLL);
     openSlowly(host("n1"), () -> cluster.pass(LEASE.multipliedBy(3)));
     cluster.until(() -> cluster.running() == 1);

@@ -90,12 +90,12 @@ class ReliableExecutorTest {
     assertThat(joined).isCompleted();
     assertThat(n1.driver().actors().activate(ActorId.of("a"))).isCompleted();
     assertThat(n1.driver().actors().runs(ActorId.of("a"))).isTrue();
-    assertThat(n1.driver().health().complaints()).hasSize(2)
+    assertThat(n1.driver().health().complaints()).as("for callbacks, requests and opens").hasSize(3)
         .allMatch(complaint -> complaint.code() == Code.EXECUTOR_REFUSING
             && complaint.text().endsWith("injected failure; the member's own threads run them"));
     int submissions = refusing.submissions;
     n1.advance(LEASE.multipliedBy(2));
-    assertThat(refusing.submissions - submissions).as("asked once a poll, for both").isBetween(14, 16);
+    assertThat(refusing.submissions - submissions).as("asked once a poll, for all three").isBetween(21, 24);
     refusing.refusal = null;
     n1.advance(ManualMember.SETTINGS.pollInterval());
     assertThat(n1.driver().health().complaints()).as("nothing had to be done meanwhile").isEmpty();
@@ -221,7 +221,7 @@ class ReliableExecutorTest {
   }
 
   @Test
-  void a_long_start_in_a_listener_is_one_health_issue_that_names_the_actor_and_the_setting() {
+  void a_long_open_is_one_health_issue_that_names_the_actor_and_the_setting() {
     ManualMember n1 = new ManualMember("n1", store);
     List<Complaint> complaints = new ArrayList<>();
     n1.advanceUntilDone(n1.driver().join());
@@ -235,7 +235,7 @@ class ReliableExecutorTest {
     n1.driver().actors().activate(ActorId.of("shard"));
 
     assertThat(complaints).filteredOn(complaint -> complaint.code() == Code.LISTENER_BLOCKED).singleElement()
-        .asString().contains("activated of shard", "startTimeout");
+        .asString().contains("the application has been in the open of shard", "startTimeout");
   }
 
   @Test

@@ -135,11 +135,14 @@ class LeaveTaskTest {
   }
 
   @Test
-  void a_leave_proceeds_as_soon_as_a_slow_listener_has_stopped_the_actors() {
+  void a_leave_proceeds_as_soon_as_a_slow_executor_has_closed_the_workers() {
     List<Runnable> queued = new ArrayList<>();
     ManualMember n2 =
         joined(new ManualMember("n2", store, queued::add, Runnable::run, Runnable::run, new LeastLoaded()));
     n2.driver().actors().activate(A).join();
+    while (!queued.isEmpty()) {
+      queued.remove(0).run();
+    }
     n2.driver().leave();
     ManualMember.advance(DRAIN.dividedBy(2), n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
@@ -307,7 +310,7 @@ class LeaveTaskTest {
   }
 
   @Test
-  void a_slow_starting_actor_is_deactivated_before_the_left_event_even_after_the_drain_timeout() {
+  void a_worker_whose_open_outlasts_the_leave_is_still_closed() {
     ManualMember slow = new ManualMember("n9", new MemoryStore());
     ManualMember.join(slow);
     List<String> events = new ArrayList<>();
@@ -321,6 +324,6 @@ class LeaveTaskTest {
 
     slow.driver().actors().activate(ActorId.of("a"));
 
-    assertThat(events).containsSubsequence("activated", "deactivated", "left");
+    assertThat(events).containsOnlyOnce("deactivated").containsSubsequence("activated", "left", "deactivated");
   }
 }

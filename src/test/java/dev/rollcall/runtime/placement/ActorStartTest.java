@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that an actor whose {@code activated} callback throws is retried on another host, or later. */
+/** Tests that an actor whose worker fails to open is retried on another host, or later. */
 class ActorStartTest {
   private static final ActorId A = ActorId.of("a");
   private static final ActorId B = ActorId.of("b");
@@ -100,7 +100,7 @@ class ActorStartTest {
 
   @ParameterizedTest
   @MethodSource("failures")
-  void an_actor_whose_start_throws_moves_to_another_host_without_a_stop_callback(Throwable thrown) {
+  void an_actor_whose_start_throws_moves_to_another_host_without_a_close(Throwable thrown) {
     joined(n1, n2, n3);
     cannotStart(n2, thrown);
     n2.driver().actors().activate(A).join();
@@ -115,7 +115,7 @@ class ActorStartTest {
     assertThat(n2.listener().events()).contains("activated a 1").noneMatch(event -> event.startsWith("deactivated"));
     assertThat(n2.driver().health().complaints()).singleElement().satisfies(complaint -> {
       assertThat(complaint.code()).isEqualTo(Code.ACTOR_START_FAILED);
-      assertThat(complaint.text()).contains("activated threw for a", thrown.toString());
+      assertThat(complaint.text()).contains("the actor factory threw for a", thrown.toString());
     });
     ManualMember.advance(TIMEOUT, n1, n2, n3);
     assertThat(List.of(n1, n2, n3)).allMatch(member -> member.driver().health().isHealthy());

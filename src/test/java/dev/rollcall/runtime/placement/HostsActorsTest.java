@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
@@ -52,16 +51,16 @@ class HostsActorsTest {
   }
 
   @Test
-  void a_member_without_an_actor_listener_gets_no_actors_from_leaving_hosts() {
-    UnaryOperator<ClusterMember.Builder> listens = builder -> builder.actorListener(new ActorListener() {});
-    ClusterMember first = joined("host1", listens);
+  void a_member_without_an_actor_factory_gets_no_actors_from_leaving_hosts() {
+    UnaryOperator<ClusterMember.Builder> withFactory = builder -> builder.actorFactory((actor, fence) -> () -> {});
+    ClusterMember first = joined("host1", withFactory);
     ACTORS.forEach(actor -> first.actors().activate(actor).join());
     ClusterMember gateway = joined("gateway", builder -> builder);
-    ClusterMember second = joined("host2", listens);
+    ClusterMember second = joined("host2", withFactory);
     first.leave().join();
     awaitAllAt(second);
     second.leave().join();
-    awaitAllAt(joined("host3", listens));
+    awaitAllAt(joined("host3", withFactory));
     assertThat(gateway.actors().locate(ACTORS.get(0)).join().orElseThrow().epoch()).isEqualTo(3);
   }
 
@@ -81,8 +80,8 @@ class HostsActorsTest {
 
   @Test
   void a_member_with_hosting_disabled_places_actors_evenly_on_the_others() {
-    List<ClusterMember> hosts = List.of(joined("host1", builder -> builder.actorListener(new ActorListener() {})),
-        joined("host2", builder -> builder.actorListener(new ActorListener() {})));
+    List<ClusterMember> hosts = List.of(joined("host1", builder -> builder.actorFactory((actor, fence) -> () -> {})),
+        joined("host2", builder -> builder.actorFactory((actor, fence) -> () -> {})));
     Actors gateway = joined("gateway", builder -> builder.hostsActors(false)).actors();
     List<CompletableFuture<Placement>> placed =
         IntStream.range(0, 10).mapToObj(i -> gateway.place(ActorId.of("actor" + i))).toList();
@@ -121,7 +120,7 @@ class HostsActorsTest {
   }
 
   @Test
-  void a_member_without_callbacks_runs_the_actors_that_it_activates() {
+  void a_member_without_an_actor_factory_runs_the_actors_that_it_activates() {
     ClusterMember member = joined("plain", builder -> builder);
 
     ACTORS.forEach(actor -> member.actors().activate(actor).join());

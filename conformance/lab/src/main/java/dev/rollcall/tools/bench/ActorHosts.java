@@ -1,7 +1,7 @@
 package dev.rollcall.tools.bench;
 
+import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
@@ -38,7 +38,7 @@ final class ActorHosts implements AutoCloseable {
   private final int actors;
   private final Consumer<String> progress;
   private final Map<NodeId, ClusterMember> members = new ConcurrentSkipListMap<>();
-  /** How many actors each member's listener has started and not stopped. */
+  /** How many workers each member has open. */
   private final Map<NodeId, AtomicInteger> started = new ConcurrentHashMap<>();
   private final Map<ActorId, Long> stopped = new ConcurrentHashMap<>();
   private final LongAdder failedStarts = new LongAdder();
@@ -76,38 +76,30 @@ final class ActorHosts implements AutoCloseable {
   /** Starts a member on which every actor activation throws, until the member is restarted. */
   void startBroken(NodeId node) {
     started.put(node, new AtomicInteger());
-    start(node, new ActorListener() {
-      @Override
-      public void activated(ActorId actor, long epoch) {
-        failedStarts.increment();
-        throw new IllegalStateException("this node is broken on purpose");
-      }
+    start(node, (actor, fence) -> {
+      failedStarts.increment();
+      throw new IllegalStateException("this node is broken on purpose");
     });
   }
 
   void start(NodeId node) {
     AtomicInteger own = new AtomicInteger();
     started.put(node, own);
-    start(node, new ActorListener() {
-      @Override
-      public void activated(ActorId actor, long epoch) {
-        Long since = stopped.remove(actor);
-        if (since != null) {
-          downtime.recordValue(Math.max(0, System.nanoTime() - since) / 1000);
-        }
-        own.incrementAndGet();
+    start(node, (actor, fence) -> {
+      Long since = stopped.remove(actor);
+      if (since != null) {
+        downtime.recordValue(Math.max(0, System.nanoTime() - since) / 1000);
       }
-
-      @Override
-      public void deactivated(ActorId actor, long epoch) {
+      own.incrementAndGet();
+      return () -> {
         own.decrementAndGet();
         stopped.put(actor, System.nanoTime());
-      }
+      };
     });
   }
 
-  private void start(NodeId node, ActorListener listener) {
-    ClusterMember member = ClusterMember.builder("actors", node, store).config(config).actorListener(listener)
+  private void start(NodeId node, ActorFactory factory) {
+    ClusterMember member = ClusterMember.builder("actors", node, store).config(config).actorFactory(factory)
         .leaveOnClose(Duration.ZERO).start();
     members.put(node, member);
     await(member.join());
@@ -154,7 +146,7 @@ final class ActorHosts implements AutoCloseable {
     return new Measured((System.nanoTime() - began) / 1e9, counts, failedStarts.sum(), downtime);
   }
 
-  /** A member counts an actor before its listener starts it, and stops counting it before its listener stops it. */
+  /** A member counts an actor before its worker opens, and stops counting it before its worker closes. */
   private int running() {
     return members.values().stream()
         .mapToInt(member -> Math.min(member.actors().count(), Objects.requireNonNull(started.get(member.node())).get()))

@@ -19,9 +19,8 @@ public sealed interface Event {
    *
    * @param number distinguishes the processes of one node
    * @param isExact whether the member's decision to invoke a callback is atomic with the invocation, as in virtual time
-   * @param isSerial whether actor callbacks and lease callbacks are delivered in one total order
    */
-  record Source(NodeId node, int number, boolean isExact, boolean isSerial) {
+  record Source(NodeId node, int number, boolean isExact) {
     /**
      * Returns whether the placement names this node as its host. Comparing nodes suffices, because the node and the
      * epoch together identify the process.
@@ -237,9 +236,7 @@ public sealed interface Event {
     OBSERVES,
     /** The member is configured to host no actors. */
     HOSTS_NO_ACTORS,
-    /** The application runs its actors as workers created by an actor factory, not through listener callbacks. */
-    HAS_FACTORY,
-    /** The member is of the previous release, which does not stop a listener's actors when the lease expires. */
+    /** The member is of the previous release, so a newer guarantee need not hold for it. */
     RUNS_PREVIOUS_RELEASE,
     LEASE_VALID,
     /** The lease has expired according to the member's clock. */
@@ -254,9 +251,6 @@ public sealed interface Event {
     LEASE_LOST,
     /** The {@code leaseRegained} callback was invoked. */
     LEASE_REGAINED,
-    /** A callback begins to wait for a future. Other callbacks may then run nested inside it, out of order. */
-    WAITS,
-    HAS_WAITED,
     ASKED_TO_LEAVE,
     /** An operator has asked the member to leave. */
     EVICTED,

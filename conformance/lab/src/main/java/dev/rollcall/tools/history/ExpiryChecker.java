@@ -1,6 +1,5 @@
 package dev.rollcall.tools.history;
 
-import dev.rollcall.ActorListener;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.ApplicationCode;
@@ -58,10 +57,6 @@ public final class ExpiryChecker {
     Supplier<CompletionStage<?>> drain = code.drain();
     code = code.withListener(Interceptor.wrap(MembershipListener.class, code.listener(), this::inListener))
         .withDrain(() -> excusing(drain));
-    if (code.actorListener() != ActorListener.SILENT && environment.executors().actorExecutor().isEmpty()) {
-      code = code.withActorListener(
-          Interceptor.wrap(ActorListener.class, code.actorListener(), (method, proceed) -> excusing(proceed)));
-    }
     return new MemberEnvironment(code, environment.executors(), environment.options());
   }
 

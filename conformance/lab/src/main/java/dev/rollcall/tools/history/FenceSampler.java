@@ -31,12 +31,11 @@ final class FenceSampler {
   }
 
   /**
-   * Tries the fences of a work that starts and of its predecessor. Returns empty if it succeeds no other work.
-   *
-   * @param isOfWorker whether a factory has received the fence. All other work of one term or epoch shares a fence
+   * Tries the fences of a work that starts and of its predecessor. Returns empty if it succeeds no other work. Each
+   * worker of an actor has its own fence, but all work of one term shares one.
    */
-  Optional<Event> started(Source source, Name name, Fence fence, boolean isOfWorker) {
-    return writers.computeIfAbsent(name, any -> new Writer()).succeed(fence, isOfWorker)
+  Optional<Event> started(Source source, Name name, Fence fence) {
+    return writers.computeIfAbsent(name, any -> new Writer()).succeed(fence, !name.isElection())
         .map(tried -> new Event.FencesTried(source, name, fence.token(), tried.isStale, tried.formerWrites));
   }
 

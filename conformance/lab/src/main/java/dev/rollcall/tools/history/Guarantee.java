@@ -85,10 +85,7 @@ public enum Guarantee {
   STOPS_ONLY_FOR_CAUSE(Kind.PROMISE),
   /** Once a worker's successor has opened, no write under the fence that its factory received commits. */
   CLOSED_WORKERS_ARE_FENCED(Kind.PROMISE),
-  /**
-   * After {@code leave()}, a worker opens only if its start was already decided. A listener still gets both callbacks
-   * of a confirmed activation.
-   */
+  /** After {@code leave()}, a worker opens only if its start was already decided. */
   NOTHING_OPENS_AFTER_LEAVE(Kind.PROMISE),
   /**
    * A successful request was applied, a refused one was not, and an unknown outcome is reported as such. A member
@@ -137,18 +134,8 @@ public enum Guarantee {
    * jobs.
    */
   TERM_ENDS_IN_ORDER(Kind.PROMISE),
-  /**
-   * Lease events are never dropped. {@code leaseLost} overtakes queued actor callbacks. {@code leaseRegained} does not,
-   * or the application could resume an actor whose {@code deactivated} is still queued.
-   */
+  /** Lease events are delivered in order, and are never dropped. */
   LEASE_EVENTS_KEEP_ORDER(Kind.PROMISE),
-  /**
-   * After an expiry, {@code activated} follows the return of {@code leaseRegained}, and {@code running()} omits the
-   * actor until then. So a listener that resumes the running actors starts none twice.
-   */
-  ONLY_STARTED_ACTORS_RESUME(Kind.PROMISE),
-  /** Without an actor executor, every {@code deactivated} precedes the node's {@code left}, however late. */
-  STOPS_PRECEDE_LEFT(Kind.PROMISE),
   /**
    * {@code close()} releases each election once its work has ended, even when called from that work. After it has
    * returned, only a conflict is retried; after another failure, the election fails over with the lease.

@@ -59,12 +59,12 @@ public final class History {
 
   /** Returns the listener for a member that has no {@link Application}. */
   public ListenerRecorder listener(NodeId node, boolean isExact, MembershipListener next) {
-    return listener(new Event.Source(node, nextNumber(), isExact, true), next);
+    return listener(new Event.Source(node, nextNumber(), isExact), next);
   }
 
   /** Returns the listener for an observer. The node only names it in messages. */
   public ListenerRecorder observer(NodeId node, boolean isExact, MembershipListener next) {
-    Event.Source source = new Event.Source(node, nextNumber(), isExact, true);
+    Event.Source source = new Event.Source(node, nextNumber(), isExact);
     record(new Event.Happened(source, Event.Fact.OBSERVES));
     return listener(source, next);
   }
@@ -190,8 +190,8 @@ public final class History {
         .orElse(false);
   }
 
-  void tryFences(Event.Source source, Name name, Fence fence, boolean isOfWorker) {
-    fences.started(source, name, fence, isOfWorker).ifPresent(this::record);
+  void tryFences(Event.Source source, Name name, Fence fence) {
+    fences.started(source, name, fence).ifPresent(this::record);
   }
 
   /** Opens a write under the fence of a primary. If its term is new, tries to commit the previous primary's write. */

@@ -70,7 +70,6 @@ public final class HistoryChecker {
     final Map<Name, Long> runs = new HashMap<>();
     boolean isObserver;
     boolean hostsActors = true;
-    boolean hasFactory;
     boolean runsPreviousRelease;
     boolean hasLease;
     /**
@@ -95,18 +94,9 @@ public final class HistoryChecker {
     boolean isCloseInEffect;
     boolean isClosed;
     boolean isKilled;
-    int waits;
 
     boolean hasLeaseSince(int position) {
       return hasLease && leaselessAt < position;
-    }
-
-    boolean usesFactory(Name name) {
-      return hasFactory && !name.isElection();
-    }
-
-    boolean stopsWithLease(Name name) {
-      return !name.isElection() && (hasFactory || !runsPreviousRelease);
     }
 
     boolean isActive() {
@@ -166,7 +156,6 @@ public final class HistoryChecker {
     switch (event.fact()) {
       case OBSERVES -> member.isObserver = true;
       case HOSTS_NO_ACTORS -> member.hostsActors = false;
-      case HAS_FACTORY -> member.hasFactory = true;
       case RUNS_PREVIOUS_RELEASE -> member.runsPreviousRelease = true;
       case LEASE_VALID -> {
         member.hasLease = true;
@@ -205,8 +194,6 @@ public final class HistoryChecker {
         member.isLeaving = true;
         member.askedToLeaveAt = position;
       }
-      case WAITS -> member.waits++;
-      case HAS_WAITED -> member.waits--;
       case LEAVE_OVERDUE -> {
         member.isLeaveOverdue = true;
         member.leaveOverdueAt = position;
@@ -224,7 +211,7 @@ public final class HistoryChecker {
     // LEASE_BROKEN does not prove that the lease expired, but a subsequent leaseLost callback does.
     if (event.fact() == Fact.LEASE_EXPIRED || (event.fact() == Fact.LEASE_LOST && !member.hasLease)) {
       works.forEach((worker, work) -> {
-        if (worker.source.equals(event.source()) && member.stopsWithLease(worker.name) && work.stage == Stage.STARTED) {
+        if (worker.source.equals(event.source()) && !worker.name.isElection() && work.stage == Stage.STARTED) {
           expired.add(worker);
         }
       });
@@ -439,10 +426,6 @@ public final class HistoryChecker {
 
   boolean works(Source source, Name name) {
     return works.keySet().stream().anyMatch(worker -> worker.source.equals(source) && worker.name.equals(name));
-  }
-
-  boolean worksOnActors(Source source) {
-    return works.keySet().stream().anyMatch(worker -> worker.source.equals(source) && !worker.name.isElection());
   }
 
   /** Returns the workers whose exemption after an expiry ends with the next sample, if their placement is unchanged. */

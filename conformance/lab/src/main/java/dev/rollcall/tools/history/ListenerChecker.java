@@ -4,7 +4,6 @@ import static dev.rollcall.tools.history.Guarantee.CHANGES_ARE_DELIVERED_ONCE;
 import static dev.rollcall.tools.history.Guarantee.CHANGE_MATCHES_THE_STORE;
 import static dev.rollcall.tools.history.Guarantee.OBSERVER_GETS_EACH_CHANGE;
 import static dev.rollcall.tools.history.Guarantee.PRIMARY_EVENTS_ALTERNATE;
-import static dev.rollcall.tools.history.Guarantee.STOPS_PRECEDE_LEFT;
 import static dev.rollcall.tools.history.Guarantee.SUSPICION_IS_REPORTED;
 import static dev.rollcall.tools.history.Guarantee.VIEW_PRECEDES_ITS_EVENTS;
 
@@ -116,8 +115,6 @@ final class ListenerChecker {
   private void departed(Notification.NodeChanged event) {
     requireStored(mayHaveDeparted(event.kind()), delivery(), event, "although it is repeated or never happened");
     departedIncarnation = tracked.getOrDefault(source.node(), departedIncarnation);
-    require(event.kind() != Kind.LEFT || !source.isSerial() || member.waits > 0 || !history.worksOnActors(source),
-        STOPS_PRECEDE_LEFT, event, "before the deactivated of an actor");
     endIncarnation(event);
   }
 
@@ -181,6 +178,7 @@ final class ListenerChecker {
 
   @Override
   public String toString() {
-    return (member.isObserver ? "the observer at " : "the listener of ") + source;
+    return (member.isObserver ? "the observer at " : "the listener of ") + source
+        + (member.runsPreviousRelease ? " (previous release)" : "");
   }
 }

@@ -39,7 +39,7 @@ public final class MembershipRequests {
       History history, NodeId node, boolean isExact, LongSupplier incarnation, BooleanSupplier hasLease) {
     this.history = history;
     // Each event is complete in itself, so it need not say which process of the node it is from.
-    this.source = new Source(node, 0, isExact, true);
+    this.source = new Source(node, 0, isExact);
     this.incarnation = incarnation;
     this.hasLease = hasLease;
   }

@@ -60,7 +60,7 @@ final class StartChecker {
     boolean closesAtOnce = start.name().isElection() || !member.wasCandidate;
     findings.require(!member.isClosed && !(isPrompt(start.source()) && member.isCloseInEffect && closesAtOnce),
         Guarantee.NOTHING_STARTS_AFTER_CLOSE, () -> start + " after close()");
-    findings.require(!start.source().isExact() || !member.usesFactory(start.name()) || !member.hasCalledLeave,
+    findings.require(!start.source().isExact() || start.name().isElection() || !member.hasCalledLeave,
         Guarantee.NOTHING_OPENS_AFTER_LEAVE, () -> start + " after leave()");
   }
 
@@ -70,8 +70,6 @@ final class StartChecker {
     findings.require(!isPrompt(source) || (member.hasLease && source.hosts(start.stored(), start.epoch())),
         Guarantee.STARTS_ONLY_UNDER_LEASE,
         () -> start + (member.hasLease ? ", but it is " + Event.describe(start.stored()) : " without a lease"));
-    findings.require(!member.isLossReported || !source.isSerial() || start.name().isElection() || member.waits > 0,
-        Guarantee.STARTS_ONLY_UNDER_LEASE, () -> start + " after leaseLost");
   }
 
   private void checkEpoch(Event.Callback start, int position) {
@@ -79,7 +77,7 @@ final class StartChecker {
     Member member = history.member(source);
     long epoch = start.epoch();
     Start before = latestStarts.put(new Worker(source, start.name(), start.worker()), new Start(epoch, position));
-    boolean repeats = before != null && member.stopsWithLease(start.name()) && before.epoch == epoch;
+    boolean repeats = before != null && !start.name().isElection() && before.epoch == epoch;
     boolean reopens = repeats && !member.hasLeaseSince(before.position);
     if (repeats && !reopens && !source.isExact()) {
       unexplainedReopens.putIfAbsent(source, start);
@@ -95,8 +93,8 @@ final class StartChecker {
   }
 
   private void checkFences(Event.FencesTried tried) {
-    Guarantee fencing = history.member(tried.source()).usesFactory(tried.name()) ? Guarantee.CLOSED_WORKERS_ARE_FENCED
-        : Guarantee.ONLY_THE_HOLDERS_FENCE_PASSES;
+    Guarantee fencing =
+        tried.name().isElection() ? Guarantee.ONLY_THE_HOLDERS_FENCE_PASSES : Guarantee.CLOSED_WORKERS_ARE_FENCED;
     findings.require(!tried.formerWrites() && !(tried.isStale() && isPrompt(tried.source())), fencing, tried::toString);
   }
 

@@ -107,16 +107,17 @@ final class Interleaving {
   /** Executes the run, and returns a description of each violated property. */
   Map<Guarantee, String> run() {
     int setup = chooser.choose(new Point(Kind.SETUP, 0, 0, FREE_LOCK + 2));
-    boolean isSerial = setup < 2;
+    boolean hasActorExecutor = setup >= 2;
     Name name = setup < 4 ? Name.actor("actor") : Name.election("election");
-    Member first = new Member(NodeId.of("n1"), isSerial);
-    Member second = new Member(NodeId.of("n2"), isSerial);
+    Member first = new Member(NodeId.of("n1"), hasActorExecutor);
+    Member second = new Member(NodeId.of("n2"), hasActorExecutor);
     for (Member member : List.of(first, second)) {
       member.join();
       scheduler.pass(SETTINGS.electionSlot(), task -> false);
     }
     lines.clear();
-    log(() -> "* n1 and n2 have joined" + (name.isElection() || isSerial ? "" : ", with executors for actors"));
+    log(() -> "* n1 and n2 have joined"
+        + (hasActorExecutor && !name.isElection() ? ", with executors for actors" : ""));
     if (setup < FREE_LOCK) {
       prepare(name, setup % 2 != 0, first, second);
       offerCalls(name, first, second);
@@ -209,9 +210,9 @@ final class Interleaving {
     private final MembershipRequests membership;
     private boolean isClosed;
 
-    Member(NodeId node, boolean isSerial) {
+    Member(NodeId node, boolean hasActorExecutor) {
       this.node = node;
-      this.application = new Application(history, node, true, isSerial, this::inCallback);
+      this.application = new Application(history, node, true, this::inCallback);
       this.loop = scheduler.loop(node, LOOP, this::runDriver);
       Scheduler.Loop timer = scheduler.loop(node, TIMER, this::runTimers);
       CommittedLease lease = new CommittedLease(KEYS, node, CONFIG.leaseDuration(), scheduler::nanos,
@@ -223,18 +224,24 @@ final class Interleaving {
       MembershipListener listener = application.listener(MembershipListener.SILENT);
       MemberExecutors executors = MemberExecutors.inline()
           .withCallbackExecutor(executor("listener's executor"))
-          .withActorExecutor(isSerial ? Optional.empty() : Optional.of(executor("actors' executor")))
+          .withActorExecutor(hasActorExecutor ? Optional.of(executor("actors' executor")) : Optional.empty())
           .withWorkers(executor("worker")).withPool(this::executor).withSpare(executor("spare thread"))
           .withWake(loop::wake, timer::wake);
       this.driver = factory.start(context, SETTINGS, new MemberEnvironment(
-          ApplicationCode.defaults().withListener(listener).withActorListener(application), executors,
+          ApplicationCode.defaults().withListener(listener).withActorFactory(Optional.of(application::openWorker)),
+          executors,
           MemberOptions.defaults().withTriesAgain(tries -> tries < MAX_TRIES).withJitter(jitter::nextDouble)));
       application.attach(new Host(driver.actors(), driver::election, scheduler::nanos, lease, SETTINGS.drainTimeout()));
     }
 
     private Executor executor(Purpose purpose) {
-      return executor(purpose == Purpose.MOVES ? "thread for actors"
-          : purpose == Purpose.CAMPAIGNS || purpose == Purpose.LOCKS ? "thread for elections" : "elections' executor");
+      return executor(switch (purpose) {
+        case MOVES -> "thread for actors";
+        case OPEN, OPEN_EXTRA -> "thread for opens";
+        case CLOSE -> "thread for closes";
+        case CAMPAIGNS, LOCKS -> "thread for elections";
+        default -> "elections' executor";
+      });
     }
 
     private Executor executor(String name) {

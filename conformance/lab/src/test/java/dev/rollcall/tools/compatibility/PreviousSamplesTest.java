@@ -12,7 +12,6 @@ import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -75,21 +74,13 @@ class PreviousSamplesTest {
   @Test
   void the_examples_of_the_guides_pass_their_tests() throws Exception {
     // These fixtures also use internal classes, but not in the methods that the examples' tests call.
-    Javac.compile(sources("src/test/java/dev/rollcall/runtime", "Await|TestMembers"),
+    Javac.compile(sources("src/test/java/dev/rollcall/runtime", "Await|RecordingLogger|TestMembers"),
         ClassPath.thirdParty().with(Release.PREVIOUS.library()), temp.resolve("fixtures"));
-    List<Path> examples =
-        new ArrayList<>(sources("src/test/java/dev/rollcall/example", "(?!(Members|" + INTERNAL + ")$).*"));
-    examples.add(upgradedMembers());
+    List<Path> examples = sources("src/test/java/dev/rollcall/example", "(?!(" + INTERNAL + ")$).*");
 
     Sample.compile(temp, examples, WITH_LIBRARY.with(temp.resolve("fixtures")), temp).runTests();
     TestOutput.show("The previous release's examples that use FdbStore are compiled, but not run: "
         + "they need FoundationDB");
-  }
-
-  /** Applies an upgrade step to the examples' fixture, whose members have no listener and poll for their actors. */
-  private Path upgradedMembers() throws IOException {
-    String source = Files.readString(file("src/test/java/dev/rollcall/example/Members.java"));
-    return Files.writeString(temp.resolve("Members.java"), source.replace(".start()", ".hostsActors(true).start()"));
   }
 
   /** The program exits with 1 unless its correct class passes the check, and its faulty one fails it. */

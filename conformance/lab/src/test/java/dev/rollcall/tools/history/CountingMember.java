@@ -107,13 +107,13 @@ final class CountingMember {
     this.config = MembershipConfig.builder().leaseDuration(lease).build();
     this.history = new History(store, KEYS, this::log);
     this.unfencedHistory = new History(store, KEYS, event -> {});
-    this.application = new Application(history, node, false, false, (self, name, isStart) -> {});
+    this.application = new Application(history, node, false, (self, name, isStart) -> {});
     this.member = ClusterMember.builder(KEYS.cluster(), node, store).config(config).warmUp(false)
         .journal(Duration.ofDays(1)).listener(application.listener(MembershipListener.SILENT))
         .requiredActors(ACTORS.stream().map(ActorId::of).toList()).actorFactory(this::openWorker).start();
     this.requests = RealMembers.requests(history, member);
     application.attach(host(name -> name.equals(LEADER) ? member.election(name) : claiming(name)));
-    new Application(unfencedHistory, node, false, false, (self, name, isStart) -> {})
+    new Application(unfencedHistory, node, false, (self, name, isStart) -> {})
         .attach(host(leader -> claiming(UNFENCED)));
     reportViolations(history, node.value());
     reportViolations(unfencedHistory, UNFENCED);

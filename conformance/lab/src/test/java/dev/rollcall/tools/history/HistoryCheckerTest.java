@@ -85,16 +85,6 @@ class HistoryCheckerTest extends HistoryFixture {
   }
 
   @Test
-  void the_previous_release_may_keep_an_actor_running_after_a_lease_expiry_only_with_a_listener() {
-    happens(Fact.RUNS_PREVIOUS_RELEASE);
-    start(N1);
-    happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
-    violatesAtRest();
-    happens(Fact.HAS_FACTORY, Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
-    violatesAtRest(Guarantee.STOPS_WITH_LEASE);
-  }
-
-  @Test
   void an_actor_that_keeps_running_after_a_lease_expiry_is_a_violation() {
     start(N1);
     happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
@@ -127,7 +117,7 @@ class HistoryCheckerTest extends HistoryFixture {
 
   @Test
   void what_a_killed_process_does_counts_only_once_its_member_is_closed() {
-    happens(Fact.HAS_FACTORY, Fact.LEASE_BROKEN);
+    happens(Fact.LEASE_BROKEN);
     start(N1);
     checker.accept(new Event.Closing(N1, name, CloseReason.HANDOVER, stored));
     start(N2);
@@ -157,10 +147,9 @@ class HistoryCheckerTest extends HistoryFixture {
     violatesAtOnce(RUNS_ONLY_WHILE_PLACED);
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"LEASE_EXPIRED", "LEASE_LOST"})
-  void starting_an_actor_without_a_valid_lease_is_a_violation(Fact end) {
-    happens(end);
+  @Test
+  void starting_an_actor_without_a_valid_lease_is_a_violation() {
+    happens(Fact.LEASE_EXPIRED);
     placeAt(N1);
     callbacks(N1, 1, Stage.STARTS);
     violatesAtOnce(STARTS_ONLY_UNDER_LEASE);
@@ -291,7 +280,7 @@ class HistoryCheckerTest extends HistoryFixture {
   @ParameterizedTest
   @CsvSource({"ASKED_TO_LEAVE, NOTHING_OPENS_AFTER_LEAVE", "CLOSE_IN_EFFECT, NOTHING_STARTS_AFTER_CLOSE"})
   void a_worker_may_not_open_in_a_member_that_stops(Fact stop, Guarantee violated) {
-    happens(Fact.HAS_FACTORY, stop);
+    happens(stop);
     start(N1);
     violatesAtOnce(violated);
   }
@@ -300,7 +289,9 @@ class HistoryCheckerTest extends HistoryFixture {
   @CsvSource({"true, false", "false, true"})
   void exactly_the_new_fence_must_pass_at_a_start(boolean isStale, boolean formerWrites) {
     checker.accept(new Event.FencesTried(N1, name, 2, isStale, formerWrites));
-    violatesAtOnce(Guarantee.ONLY_THE_HOLDERS_FENCE_PASSES);
+    violatesAtOnce(Guarantee.CLOSED_WORKERS_ARE_FENCED);
+    checker.accept(new Event.FencesTried(N1, Name.lock("a"), 2, isStale, formerWrites));
+    violatesAtOnce(Guarantee.CLOSED_WORKERS_ARE_FENCED, Guarantee.ONLY_THE_HOLDERS_FENCE_PASSES);
   }
 
   @Test

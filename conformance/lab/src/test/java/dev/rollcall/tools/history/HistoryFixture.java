@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** Lets a test write a history event by event, and assert what the checker finds in it. */
 abstract class HistoryFixture {
-  static final Source N1 = new Source(NodeId.of("n1"), 1, true, true);
-  static final Source N2 = new Source(NodeId.of("n2"), 2, true, true);
+  static final Source N1 = new Source(NodeId.of("n1"), 1, true);
+  static final Source N2 = new Source(NodeId.of("n2"), 2, true);
 
   final HistoryChecker checker = new HistoryChecker();
   Name name = Name.actor("a");

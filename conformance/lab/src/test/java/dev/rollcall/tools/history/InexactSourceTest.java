@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests what a history allows a member on real threads, whose samples have gaps, but not a simulated one. */
 class InexactSourceTest extends HistoryFixture {
   private Source member(boolean isExact) {
-    Source source = new Source(NodeId.of("n3"), 3, isExact, false);
+    Source source = new Source(NodeId.of("n3"), 3, isExact);
     checker.accept(new Event.Happened(source, Fact.LEASE_VALID));
     return source;
   }

@@ -4,7 +4,6 @@ import static dev.rollcall.tools.history.Guarantee.CHANGES_ARE_DELIVERED_ONCE;
 import static dev.rollcall.tools.history.Guarantee.CHANGE_MATCHES_THE_STORE;
 import static dev.rollcall.tools.history.Guarantee.LEASE_EVENTS_ALTERNATE;
 import static dev.rollcall.tools.history.Guarantee.PRIMARY_EVENTS_ALTERNATE;
-import static dev.rollcall.tools.history.Guarantee.STOPS_PRECEDE_LEFT;
 import static dev.rollcall.tools.history.Guarantee.SUSPICION_IS_REPORTED;
 import static dev.rollcall.tools.history.Guarantee.VIEW_PRECEDES_ITS_EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -137,10 +136,9 @@ class ListenerCheckerTest extends HistoryFixture {
   }
 
   @Test
-  void left_may_not_precede_the_stop_of_an_actor() {
-    start(N1);
-    receives(LEFT);
-    violatesAtOnce(STOPS_PRECEDE_LEFT);
+  void a_violation_says_that_its_member_is_of_the_previous_release() {
+    happens(Event.Fact.RUNS_PREVIOUS_RELEASE);
+    assertThat(violationsAtRest().get(CHANGES_ARE_DELIVERED_ONCE)).startsWith("the listener of n1 (previous release)");
   }
 
   @Test

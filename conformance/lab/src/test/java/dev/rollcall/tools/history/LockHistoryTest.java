@@ -37,7 +37,7 @@ class LockHistoryTest {
 
   private final class User {
     private final FleetMember member = fleet.add();
-    private final Application application = new Application(history, member.node(), true, true, (of, name, is) -> {});
+    private final Application application = new Application(history, member.node(), true, (of, name, is) -> {});
 
     User() {
       member.start();

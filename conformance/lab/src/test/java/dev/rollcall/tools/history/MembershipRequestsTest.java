@@ -48,7 +48,7 @@ class MembershipRequestsTest extends HistoryFixture {
       """)
   void a_join_returns_a_stored_view_with_this_process(String when, NodeState before, long number, String member,
       NodeState now, long own, boolean isExact, boolean isTrue) {
-    judge(new Event.JoinSucceeded(new Source(N1.node(), 0, isExact, true), view(number, member),
+    judge(new Event.JoinSucceeded(new Source(N1.node(), 0, isExact), view(number, member),
         new NodeSample(4, before, 6, 0, 6, true), new NodeSample(5, now, 7, 0, own, true)), isTrue);
   }
 

@@ -3,14 +3,12 @@ package dev.rollcall.tools.interleave;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
+import dev.rollcall.ActorFactory;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.Environments;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
-import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Guarantee;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -44,27 +42,19 @@ class InterleavingsTest {
     assertNoViolations();
   }
 
-  /** Creates a member with a race: it runs the stop callback asynchronously, so it can release a running actor. */
+  /** Creates a member with a race: it closes a worker asynchronously, so it can release a running actor. */
   private static MemberDriver stoppingLater(NodeContext context, MemberSettings settings, MemberEnvironment all) {
-    ActorListener listener = new ActorListener() {
-      @Override
-      public void activated(ActorId actor, long epoch) {
-        all.code().actorListener().activated(actor, epoch);
-      }
-
-      @Override
-      public void deactivated(ActorId actor, long epoch) {
-        all.executors().spare().execute(() -> {
-          try {
-            all.code().actorListener().deactivated(actor, epoch);
-          } catch (Application.Failure e) {
-            // Ignored, because a real member also survives a callback that throws.
-          }
-        });
-      }
-    };
-    return MemberFactory.STANDARD.start(context, settings,
-        Environments.withCode(all, code -> code.withActorListener(listener)));
+    ActorFactory factory = all.code().actorFactory().orElseThrow();
+    return MemberFactory.STANDARD.start(context, settings, Environments.withFactory(all, (actor, fence) -> {
+      AutoCloseable worker = factory.open(actor, fence);
+      return () -> all.executors().spare().execute(() -> {
+        try {
+          worker.close();
+        } catch (Exception e) {
+          // Ignored, because a real member also survives a callback that throws.
+        }
+      });
+    }));
   }
 
   @Test

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** What one member's callbacks do after they are recorded: block, throw, call the member or close it. Thread-safe. */
@@ -31,8 +30,6 @@ final class HostileCallbacks implements Application.CallbackBody {
   private final ActorStyle style;
   /** Held during each callback that the member must invoke one at a time. */
   private final ReentrantLock serial = new ReentrantLock();
-  /** How many callbacks of this thread wait for a request. The member may invoke another callback inside each. */
-  private final ThreadLocal<AtomicInteger> waits = ThreadLocal.withInitial(AtomicInteger::new);
 
   HostileCallbacks(StressCluster cluster, StressMember process, ActorStyle style) {
     this.cluster = cluster;
@@ -59,8 +56,6 @@ final class HostileCallbacks implements Application.CallbackBody {
     } else if (name.isElection()) {
       chaos.count(isStart ? Trouble.LEAD_GAINED : Trouble.LEAD_LOST);
       duringWork(name, Trouble.LEADER_BLOCKS, Trouble.LEADER_THROWS);
-    } else if (style == ActorStyle.LISTENER) {
-      requireSerial("a callback of " + name, () -> duringActor(name, isStart));
     } else {
       duringActor(name, isStart);
     }
@@ -68,7 +63,7 @@ final class HostileCallbacks implements Application.CallbackBody {
 
   /** Runs a callback that must not overlap another. The history does not record when a membership callback ends. */
   void requireSerial(String callback, Runnable body) {
-    if (serial.getHoldCount() > waits.get().get() || !serial.tryLock()) {
+    if (serial.isHeldByCurrentThread() || !serial.tryLock()) {
       cluster.violated(Guarantee.CALLBACKS_ARE_SERIAL, process + " invokes " + callback + " during another callback");
       return;
     }
@@ -118,13 +113,10 @@ final class HostileCallbacks implements Application.CallbackBody {
   }
 
   private void await(Application.Request request) {
-    waits.get().incrementAndGet();
     try {
       process.application().await(request, MAX_WAIT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } finally {
-      waits.get().decrementAndGet();
     }
   }
 

@@ -94,7 +94,7 @@ class StressControlTest {
   @Tag("slow")
   void overlapping_callbacks_are_detected(boolean isOnSameThread) {
     StressMember process = start(1, LEASE);
-    HostileCallbacks callbacks = new HostileCallbacks(cluster, process, ActorStyle.LISTENER);
+    HostileCallbacks callbacks = new HostileCallbacks(cluster, process, ActorStyle.FACTORY);
     Executor executor = isOnSameThread ? Runnable::run : chaos::execute;
 
     callbacks.requireSerial("left", () -> CompletableFuture.runAsync(callbacks.listener()::evicted, executor).join());

@@ -48,7 +48,7 @@ final class StressMember {
 
   /** How the application runs its actors. */
   enum ActorStyle {
-    LISTENER, LISTENER_ON_EXECUTOR, FACTORY, FACTORY_ON_EXECUTOR
+    FACTORY, FACTORY_ON_EXECUTOR
   }
 
   private record Pending(String call, CompletableFuture<?> future) {}
@@ -63,7 +63,7 @@ final class StressMember {
     this.code = new HostileCode(chaos, this::log);
     ActorStyle style = chaos.pick(List.of(ActorStyle.values()));
     HostileCallbacks callbacks = new HostileCallbacks(cluster, this, style);
-    this.application = new Application(cluster.history(), node, false, style == ActorStyle.LISTENER, callbacks);
+    this.application = new Application(cluster.history(), node, false, callbacks);
     this.member = builder(style).listener(application.listener(callbacks.listener())).start();
     this.requests = RealMembers.requests(cluster.history(), member);
     log("starts with " + style + " and a lease of " + member.config().leaseDuration());
@@ -76,8 +76,6 @@ final class StressMember {
     ClusterMember.Builder builder = code.addTo(ClusterMember.builder(StressCluster.KEYS.cluster(), node, link))
         .config(config).settings(settings).clock(clock).wallClock(clock).warmUp(false).leaveOnClose(Duration.ZERO);
     return switch (style) {
-      case LISTENER -> builder.actorListener(application);
-      case LISTENER_ON_EXECUTOR -> builder.actorListener(application).actorExecutor(code::execute);
       case FACTORY -> builder.actorFactory(application::openWorker);
       case FACTORY_ON_EXECUTOR -> builder.actorFactory(application::openWorker).actorExecutor(code::execute);
     };

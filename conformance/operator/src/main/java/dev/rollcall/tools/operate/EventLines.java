@@ -1,9 +1,10 @@
 package dev.rollcall.tools.operate;
 
+import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.Complaint;
 import dev.rollcall.Complaint.Code;
+import dev.rollcall.Fence;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
@@ -17,7 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.stream.Collectors;
 
 /** Prints each event of a member as one line: a timestamp followed by {@code key=value} pairs. Thread-safe. */
-final class EventLines implements MembershipListener, ActorListener {
+final class EventLines implements MembershipListener, ActorFactory {
   private final NodeId self;
   private final CommandClock clock;
   private final PrintStream out;
@@ -133,12 +134,8 @@ final class EventLines implements MembershipListener, ActorListener {
   }
 
   @Override
-  public void activated(ActorId actor, long epoch) {
-    print("activated", "actor", actor, "epoch", epoch);
-  }
-
-  @Override
-  public void deactivated(ActorId actor, long epoch) {
-    print("deactivated", "actor", actor, "epoch", epoch);
+  public AutoCloseable open(ActorId actor, Fence fence) {
+    print("activated", "actor", actor, "epoch", fence.token());
+    return () -> print("deactivated", "actor", actor, "epoch", fence.token());
   }
 }

@@ -81,7 +81,7 @@ class OwnershipAdapterTest {
         .map(Manifest.Mutant::violates);
 
     assertThat(broken).containsAll(MANIFEST.model("OwnershipFullActor").orElseThrow().config(SPECS).properties())
-        .containsAll(MANIFEST.model("OwnershipLiveFactory").orElseThrow().config(SPECS).properties());
+        .containsAll(MANIFEST.model("OwnershipLiveActor").orElseThrow().config(SPECS).properties());
   }
 
   @Test
@@ -97,7 +97,7 @@ class OwnershipAdapterTest {
 
   @Test
   void the_ownership_adapter_names_the_failed_guard_when_it_refuses_a_step() throws IOException {
-    try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false), "HasFactory", Value.of(false)))) {
+    try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false)))) {
       assertThat(actor.perform("Campaign", Map.of())).isEqualTo(StepResult.refused("ELECTION"));
       assertThat(actor.perform("Arrive", Map.of())).isEqualTo(StepResult.refused("ACTIVE"));
     }
@@ -108,9 +108,7 @@ class OwnershipAdapterTest {
   void a_trace_with_an_invalid_constant_or_action_or_parameter_is_rejected() throws IOException {
     assertThatThrownBy(() -> start(Map.of())).isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("IsElection");
-    assertThatThrownBy(() -> start(Map.of("IsElection", Value.of(true), "HasFactory", Value.of(true))))
-        .isInstanceOf(BadTraceConstantException.class).hasMessageContaining("HasFactory");
-    try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false), "HasFactory", Value.of(false)))) {
+    try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false)))) {
       assertThatThrownBy(() -> actor.perform("ACTIVATE", Map.of())).isInstanceOf(UnknownActionException.class);
       assertThatThrownBy(() -> actor.perform("Acquired", Map.of("e", Value.of(0))))
           .isInstanceOf(BadParameterException.class);

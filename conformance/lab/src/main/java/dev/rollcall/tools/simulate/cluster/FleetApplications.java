@@ -146,8 +146,8 @@ public final class FleetApplications {
   }
 
   /** Creates the application of a new process. */
-  Application start(FleetMember member, SimulatedProcess process, boolean isSerial) {
-    return new Application(history, member.node(), true, isSerial,
+  Application start(FleetMember member, SimulatedProcess process) {
+    return new Application(history, member.node(), true,
         (application, name, isStart) -> inCallback(process, name, isStart && !name.isElection()));
   }
 
@@ -355,11 +355,15 @@ public final class FleetApplications {
   }
 
   /** Implements the actor factory of a process. */
-  ActorWorker openWorker(SimulatedProcess process, ActorId actor, Fence fence) {
+  ActorWorker openWorker(SimulatedProcess process, ActorId actor, Fence fence, Runnable onClose) {
     // The history knows the application's calls, but a leave goes on after a new call of join().
     history.require(!process.api().health().leaving(), Guarantee.NOTHING_OPENS_AFTER_LEAVE,
         () -> process.member().node() + " opens " + actor + " while it reports that it is leaving");
-    Worker worker = new Worker(process, new Name(false, actor), process.application().openWorker(actor, fence));
+    AutoCloseable work = process.application().openWorker(actor, fence);
+    Worker worker = new Worker(process, new Name(false, actor), () -> {
+      onClose.run();
+      work.close();
+    });
     workers.add(worker);
     worker.maybeFail();
     return worker;

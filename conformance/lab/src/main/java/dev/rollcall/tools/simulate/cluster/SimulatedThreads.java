@@ -1,11 +1,13 @@
 package dev.rollcall.tools.simulate.cluster;
 
+import dev.rollcall.runtime.dispatch.TaskQueue;
 import dev.rollcall.runtime.loop.ThreadScheduler;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +30,12 @@ public final class SimulatedThreads implements ThreadScheduler {
     this.process = process;
     this.time = time;
     this.clock = clock;
+  }
+
+  /** Returns the equivalent of a single-thread executor, whose tasks run in order on the given threads. */
+  public static Executor oneAtATime(Executor threads) {
+    TaskQueue queue = new TaskQueue(1);
+    return task -> queue.add(task, threads).run();
   }
 
   /** Starts a thread of the application. An exception in it ends the simulation. */

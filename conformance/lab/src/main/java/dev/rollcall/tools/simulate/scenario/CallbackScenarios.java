@@ -5,15 +5,12 @@ import static dev.rollcall.tools.history.Guarantee.FUTURES_COMPLETE;
 import static dev.rollcall.tools.history.Guarantee.NOTHING_LEFT_BEHIND;
 import static dev.rollcall.tools.history.Guarantee.NOTHING_OPENS_AFTER_LEAVE;
 import static dev.rollcall.tools.history.Guarantee.NOTHING_STARTS_AFTER_CLOSE;
-import static dev.rollcall.tools.history.Guarantee.ONLY_STARTED_ACTORS_RESUME;
 import static dev.rollcall.tools.history.Guarantee.STARTS_ONLY_UNDER_LEASE;
-import static dev.rollcall.tools.history.Guarantee.STOPS_PRECEDE_LEFT;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.JOB;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LEADER;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.LISTENER;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.PARALLEL_LISTENER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.SERVICE;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER_ON_EXECUTOR;
 
 import dev.rollcall.runtime.dispatch.Purpose;
 import java.time.Duration;
@@ -23,7 +20,7 @@ final class CallbackScenarios extends Script {
 
   @Checks(CALLBACKS_ALTERNATE)
   void a_name_does_not_start_again_beside_its_earlier_work() {
-    ScriptedMember n1 = member(oneOf(LISTENER, PARALLEL_LISTENER, WORKER, LEADER, JOB, SERVICE));
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR, LEADER, JOB, SERVICE));
     String slowCallback = oneOf("start x", "stop x");
     n1.block(slowCallback);
     n1.take("x");
@@ -38,7 +35,7 @@ final class CallbackScenarios extends Script {
 
   @Checks({CALLBACKS_ALTERNATE, NOTHING_LEFT_BEHIND})
   void a_start_that_throws_is_repeated_without_a_stop() {
-    ScriptedMember n1 = member(oneOf(LISTENER, PARALLEL_LISTENER, WORKER, JOB, SERVICE));
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR, JOB, SERVICE));
     int earlierStarts = oneOf(0, 1);
     if (earlierStarts == 0) {
       n1.throwIn("start x");
@@ -59,7 +56,7 @@ final class CallbackScenarios extends Script {
 
   @Checks(NOTHING_LEFT_BEHIND)
   void a_stop_that_throws_still_releases_the_name() {
-    ScriptedMember n1 = member(oneOf(LISTENER, WORKER, LEADER, JOB, SERVICE));
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR, LEADER, JOB, SERVICE));
     n1.take("x");
     n1.throwIn("stop x");
 
@@ -69,7 +66,7 @@ final class CallbackScenarios extends Script {
 
   @Checks(STARTS_ONLY_UNDER_LEASE)
   void a_queued_start_waits_for_the_lease() {
-    ScriptedMember n1 = memberWithQueuedStart(oneOf(LISTENER, WORKER, LEADER, JOB, SERVICE));
+    ScriptedMember n1 = memberWithQueuedStart(oneOf(WORKER, WORKER_ON_EXECUTOR, LEADER, JOB, SERVICE));
 
     n1.cut();
     await(not(n1.hasLease()), FAILOVER);
@@ -85,51 +82,9 @@ final class CallbackScenarios extends Script {
     await(n1.works("x"), LEASE);
   }
 
-  @Checks(ONLY_STARTED_ACTORS_RESUME)
-  void a_listener_is_not_asked_to_resume_an_actor_that_has_yet_to_start() {
-    ScriptedMember n1 = memberWithQueuedStart(LISTENER);
-    n1.on("leaseRegained", () -> n1.callback("resumes " + n1.api().actors().running().keySet()));
-    n1.cut();
-    await(not(n1.hasLease()), FAILOVER);
-
-    n1.unblockAll();
-    n1.heal();
-    await(n1.saw("resumes []", "start x"));
-  }
-
-  @Checks(ONLY_STARTED_ACTORS_RESUME)
-  void an_actor_starts_again_only_after_lease_regained_has_returned() {
-    ScriptedMember n1 = member(oneOf(LISTENER, PARALLEL_LISTENER));
-    n1.take("x");
-    String slow = oneOf("leaseLost", "leaseRegained", "stop x");
-    n1.block(slow);
-    n1.on("leaseRegained", () -> n1.callback("resumes " + n1.api().actors().running().keySet()));
-    n1.cut();
-    expireAndRegain(n1);
-
-    keep(n1.saw(1, "start x"), SOON);
-    n1.unblock(slow);
-    await(n1.saw("resumes []", "start x").and(n1.saw(2, "start x")));
-    expect(n1.saw(1, "stop x"));
-  }
-
-  @Checks(ONLY_STARTED_ACTORS_RESUME)
-  void an_actor_that_is_activated_before_lease_regained_has_returned_is_not_resumed() {
-    ScriptedMember n1 = member(oneOf(LISTENER, PARALLEL_LISTENER));
-    n1.block("leaseRegained");
-    n1.on("leaseRegained", () -> n1.callback("resumes " + n1.api().actors().running().keySet()));
-    n1.cut();
-    expireAndRegain(n1);
-
-    await(n1.activate("x").succeeds());
-    pass(MOMENT);
-    n1.unblockAll();
-    await(n1.saw("resumes []", "start x"));
-  }
-
   @Checks(FUTURES_COMPLETE)
-  void a_blocked_lease_event_does_not_delay_the_release_of_an_actor_with_an_executor() {
-    ScriptedMember n1 = member(PARALLEL_LISTENER);
+  void a_blocked_lease_event_does_not_delay_the_release_of_an_actor() {
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR));
     n1.take("x");
     n1.block(oneOf("leaseLost", "leaseRegained"));
     n1.cut();
@@ -153,22 +108,35 @@ final class CallbackScenarios extends Script {
     await(n1.saw(2, "start x"), RECOVERY);
   }
 
-  @Checks(STOPS_PRECEDE_LEFT)
-  void a_start_that_outlasts_a_leave_is_stopped_before_the_leave_is_reported() {
-    ScriptedMember n1 = member(LISTENER);
+  @Checks(CALLBACKS_ALTERNATE)
+  void a_start_that_outlasts_a_leave_is_stopped_when_it_returns() {
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR));
     n1.block("start x");
     n1.take("x");
-
     n1.mayOverlapAfter(DRAIN_TIMEOUT);
+
     n1.leave();
     pass(DRAIN_TIMEOUT.plus(LEASE));
     n1.unblock("start x");
-    await(n1.saw("stop x", "left n1"));
+    await(n1.saw("stop x").and(n1.saw("left n1")));
+  }
+
+  @Checks(CALLBACKS_ALTERNATE)
+  void every_worker_of_a_leaving_member_closes_although_one_blocks_their_executor() {
+    ScriptedMember n1 = singleThreadedMember();
+    n1.block(oneOf("start slow", "stop slow"));
+    n1.take("x", "slow");
+    n1.mayOverlapAfter(DRAIN_TIMEOUT);
+
+    n1.leave();
+    pass(oneOf(SOON, DRAIN_TIMEOUT.plus(SOON)));
+    n1.unblockAll();
+    await(n1.saw("stop x").and(n1.saw("stop slow")).and(n1.saw("left n1")));
   }
 
   @Checks(NOTHING_STARTS_AFTER_CLOSE)
   void close_cancels_a_queued_start() {
-    ScriptedMember n1 = memberWithQueuedStart(oneOf(LISTENER, WORKER, LEADER, JOB, SERVICE));
+    ScriptedMember n1 = memberWithQueuedStart(oneOf(WORKER, WORKER_ON_EXECUTOR, LEADER, JOB, SERVICE));
 
     Call<?> close = n1.close();
     either(() -> pass(MOMENT), () -> await(close.succeeds(), LEASE));
@@ -210,19 +178,9 @@ final class CallbackScenarios extends Script {
     keep(not(n1.isFailingHost()), LEASE.plus(SOON));
   }
 
-  @Checks(NOTHING_OPENS_AFTER_LEAVE)
-  void a_listener_gets_both_callbacks_of_a_confirmed_activation_after_leave() {
-    ScriptedMember n1 = memberWithQueuedStart(LISTENER);
-
-    Call<?> leave = n1.leave();
-    pass(MOMENT);
-    n1.unblockAll();
-    await(leave.succeeds().and(n1.saw("start x", "stop x")));
-  }
-
   /** Returns a member that has acquired "x", whose start is queued behind blocked callbacks. */
   private ScriptedMember memberWithQueuedStart(WorkKind kind) {
-    ScriptedMember member = member(kind);
+    ScriptedMember member = kind == WORKER_ON_EXECUTOR ? singleThreadedMember() : member(kind);
     if (kind.isActor()) {
       for (int i = kind == WORKER ? Purpose.OPEN.quota() : 1; i > 0; i--) {
         member.block("start other" + i);

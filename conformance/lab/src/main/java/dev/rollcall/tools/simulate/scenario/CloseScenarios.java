@@ -4,9 +4,8 @@ import static dev.rollcall.tools.history.Guarantee.CLOSE_LEAVES;
 import static dev.rollcall.tools.history.Guarantee.NOTHING_STARTS_AFTER_CLOSE;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.JOB;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LEADER;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.LISTENER;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.PARALLEL_LISTENER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER_ON_EXECUTOR;
 
 import dev.rollcall.ClusterLock;
 import dev.rollcall.NodeState;
@@ -32,7 +31,7 @@ final class CloseScenarios extends ClusterScript {
 
   @Checks(CLOSE_LEAVES)
   void close_completes_a_leave_that_is_in_progress() {
-    ScriptedMember n1 = closing(LISTENER);
+    ScriptedMember n1 = closing(WORKER);
     n1.leave();
     passRoundTrips(oneOf(1, 2, 3, 4, 5, 6));
 
@@ -42,7 +41,7 @@ final class CloseScenarios extends ClusterScript {
 
   @Checks(CLOSE_LEAVES)
   void close_leaves_after_the_drain_timeout_if_the_drain_hook_hangs() {
-    ScriptedMember n1 = closing(LISTENER, builder -> builder.drain(CompletableFuture::new));
+    ScriptedMember n1 = closing(WORKER, builder -> builder.drain(CompletableFuture::new));
 
     awaitAt(n1.close().succeeds(), now().plus(DRAIN_TIMEOUT), MOMENT);
     expect(not(n1.isInView()));
@@ -50,7 +49,7 @@ final class CloseScenarios extends ClusterScript {
 
   @Checks(CLOSE_LEAVES)
   void close_gives_up_half_a_lease_after_the_drain_timeout() {
-    ScriptedMember n1 = closing(LISTENER);
+    ScriptedMember n1 = closing(WORKER);
     Runnable repair = damage(Keys::primary);
 
     awaitAt(n1.close().succeeds(), now().plus(DRAIN_TIMEOUT).plus(LEASE.dividedBy(2)), MOMENT);
@@ -72,7 +71,7 @@ final class CloseScenarios extends ClusterScript {
 
   @Checks(CLOSE_LEAVES)
   void the_leave_of_close_outlasts_a_short_outage() {
-    ScriptedMember n1 = closing(LISTENER);
+    ScriptedMember n1 = closing(WORKER);
     n1.cut();
     Call<?> close = n1.close();
     pass(SOON);
@@ -84,7 +83,7 @@ final class CloseScenarios extends ClusterScript {
 
   @Checks({CLOSE_LEAVES, NOTHING_STARTS_AFTER_CLOSE})
   void a_callback_or_job_closes_without_leaving() {
-    ScriptedMember n1 = closing(oneOf(LISTENER, PARALLEL_LISTENER, WORKER, LEADER, JOB));
+    ScriptedMember n1 = closing(oneOf(WORKER, WORKER_ON_EXECUTOR, LEADER, JOB));
     n1.on("start x", () -> closeAndReturn(n1));
 
     n1.request("x");
@@ -94,7 +93,7 @@ final class CloseScenarios extends ClusterScript {
 
   @Checks({CLOSE_LEAVES, NOTHING_STARTS_AFTER_CLOSE})
   void the_holder_of_a_lock_closes_without_leaving() {
-    ScriptedMember n1 = closing(LISTENER);
+    ScriptedMember n1 = closing(WORKER);
     ClusterLock lock = n1.api().lock("y");
     Consumer<ClusterLock.Held> closeUnderLock = held -> {
       try (held) {
@@ -113,7 +112,7 @@ final class CloseScenarios extends ClusterScript {
 
   @Checks(CLOSE_LEAVES)
   void a_thread_that_has_closed_its_lock_leaves() {
-    ScriptedMember n1 = closing(LISTENER);
+    ScriptedMember n1 = closing(WORKER);
 
     await(n1.onThread("acquire and close a lock, then close()", () -> {
       n1.api().lock("y").acquire().close();

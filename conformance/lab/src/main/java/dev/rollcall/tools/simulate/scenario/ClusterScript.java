@@ -64,7 +64,7 @@ abstract class ClusterScript extends Script {
   }
 
   final ScriptedMember outsider(MembershipConfig config, MemberSettings settings) {
-    return run().start(run().fleet().add(config, settings), WorkKind.LISTENER, builder -> {});
+    return run().start(run().fleet().add(config, settings), WorkKind.WORKER, builder -> {});
   }
 
   /** Cuts every link between the two sides. All members still reach the store. */

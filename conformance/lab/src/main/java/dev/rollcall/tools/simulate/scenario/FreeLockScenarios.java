@@ -3,8 +3,8 @@ package dev.rollcall.tools.simulate.scenario;
 import static dev.rollcall.tools.history.Guarantee.FREE_LOCK_IS_GRANTED;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.JOB;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LEADER;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.LISTENER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER_ON_EXECUTOR;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_NOT_COMMITTED;
 
@@ -44,7 +44,7 @@ final class FreeLockScenarios extends ClusterScript {
 
   @Checks(FREE_LOCK_IS_GRANTED)
   void another_member_finds_the_lock_free_when_its_close_has_returned() {
-    WorkKind caller = oneOf(LISTENER, WORKER, LEADER, JOB);
+    WorkKind caller = oneOf(WORKER, WORKER_ON_EXECUTOR, LEADER, JOB);
     ScriptedMember n1 = member(caller);
     ScriptedMember n2 = member();
     Held held = acquired(n1);
@@ -102,7 +102,7 @@ final class FreeLockScenarios extends ClusterScript {
     CompletableFuture<Void> inStep = new CompletableFuture<>();
     CompletableFuture<Void> inLockTransaction = new CompletableFuture<>();
     CompletableFuture<Void> inRequest = new CompletableFuture<>();
-    ScriptedMember n1 = member(LISTENER, builder -> builder.metrics(new MemberMetrics() {
+    ScriptedMember n1 = member(WORKER, builder -> builder.metrics(new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {
         if (action.equals("PrimaryResign")) {

@@ -19,8 +19,7 @@ public final class GuaranteeScenario {
       HookScenarios::new, SlowStepScenarios::new, CleanupScenarios.OfMembership::new, RemovalScenarios::new);
   private static final List<Supplier<Script>> OF_UPPER_LAYERS = List.of(PlacementScenarios::new,
       HandoverScenarios::new, CallbackScenarios::new, LeaseScenarios::new, RequestScenarios::new, LockScenarios::new,
-      CloseScenarios::new, FreeLockScenarios::new,
-      LifecycleScenarios::new, InterferenceScenarios::new, DispatchScenarios::new,
+      CloseScenarios::new, FreeLockScenarios::new, InterferenceScenarios::new, DispatchScenarios::new,
       ThrowingStoreScenarios.OfWork::new, CleanupScenarios.OfWork::new, UnreadableKeyScenarios::new,
       RetryScenarios::new);
 

@@ -10,11 +10,10 @@ import static dev.rollcall.tools.history.Guarantee.TERM_ENDS_IN_ORDER;
 import static dev.rollcall.tools.history.Guarantee.WORKS_ONLY_WHILE_PLACED;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.JOB;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LEADER;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.LISTENER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LOCK;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.PARALLEL_LISTENER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.SERVICE;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER_ON_EXECUTOR;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_NOT_COMMITTED;
 
@@ -97,7 +96,7 @@ final class HandoverScenarios extends Script {
 
   @Checks(DRAIN_TIMEOUT_RELEASES)
   void work_that_outlasts_the_drain_timeout_is_given_up() {
-    WorkKind kind = oneOf(LISTENER, WORKER, LEADER, JOB, SERVICE);
+    WorkKind kind = oneOf(WORKER, WORKER_ON_EXECUTOR, LEADER, JOB, SERVICE);
     ScriptedMember n1 = member(kind);
     ScriptedMember n2 = member(kind);
     n1.take("x");
@@ -125,7 +124,7 @@ final class HandoverScenarios extends Script {
 
   @Checks(START_TIMEOUT_RELEASES)
   void a_start_that_times_out_is_given_up_and_stopped_when_it_returns() {
-    WorkKind kind = oneOf(LISTENER, PARALLEL_LISTENER, WORKER);
+    WorkKind kind = oneOf(WORKER, WORKER_ON_EXECUTOR);
     ScriptedMember n1 = member(kind);
     ScriptedMember n2 = member(kind, builder -> builder.startTimeout(LEASE));
     either(() -> {}, () -> {
@@ -146,7 +145,7 @@ final class HandoverScenarios extends Script {
 
   @Checks(WORKS_ONLY_WHILE_PLACED)
   void a_start_has_no_timeout_by_default() {
-    ScriptedMember n1 = member(oneOf(LISTENER, WORKER));
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR));
     either(() -> {}, () -> {
       n1.take("earlier");
       pass(LEASE);
@@ -165,7 +164,7 @@ final class HandoverScenarios extends Script {
 
   @Checks(SELF_WAIT_RELEASES)
   void a_callback_can_wait_for_the_release_of_its_own_actor() {
-    ScriptedMember n1 = member(oneOf(LISTENER, PARALLEL_LISTENER, WORKER));
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR));
     ScriptedMember n2 = member();
     boolean moves = oneOf(false, true);
     n1.on("start x", () -> (moves ? n1.move("x", n2) : n1.deactivate("x")).future().get());
@@ -257,7 +256,7 @@ final class HandoverScenarios extends Script {
 
   @Checks(CLOSE_RELEASES_ELECTIONS)
   void close_from_a_job_or_callback_returns_when_the_other_elections_are_released() {
-    ScriptedMember n1 = member(oneOf(LISTENER, LEADER, JOB));
+    ScriptedMember n1 = member(oneOf(WORKER, LEADER, JOB));
     n1.take(LEADER, "other");
     n1.on("start x", () -> {
       n1.closeHere();

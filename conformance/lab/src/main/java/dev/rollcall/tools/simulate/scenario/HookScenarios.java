@@ -137,7 +137,7 @@ final class HookScenarios extends ClusterScript {
   }
 
   private ScriptedMember start() {
-    ScriptedMember member = run().start(run().fleet().add(), WorkKind.LISTENER, this::addHooks);
+    ScriptedMember member = run().start(run().fleet().add(), WorkKind.WORKER, this::addHooks);
     observe(member, "join()", member.join());
     pass(SOON);
     return member;

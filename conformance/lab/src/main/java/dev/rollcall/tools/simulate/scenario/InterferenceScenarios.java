@@ -7,11 +7,10 @@ import static dev.rollcall.tools.history.Guarantee.NO_LOCK_IS_LEFT_BEHIND;
 import static dev.rollcall.tools.history.Guarantee.PLACEMENT_FOLLOWS_STRATEGY;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.JOB;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LEADER;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.LISTENER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LOCK;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.PARALLEL_LISTENER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.SERVICE;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER_ON_EXECUTOR;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_COMMITTED;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_COMMITTED_LATER;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_NOT_COMMITTED;
@@ -31,7 +30,7 @@ final class InterferenceScenarios extends Script {
 
   @Checks(NOTHING_LEFT_BEHIND)
   void a_request_that_fails_in_an_outage_does_not_replace_a_pending_release() {
-    ScriptedMember n1 = member(oneOf(LISTENER, WORKER));
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR));
     n1.take("x");
     n1.cut();
     n1.deactivate("x");
@@ -58,7 +57,7 @@ final class InterferenceScenarios extends Script {
 
   @Checks(NOTHING_LEFT_BEHIND)
   void an_acquisition_whose_reply_is_lost_is_resolved_after_a_long_outage() {
-    ScriptedMember n1 = member(oneOf(LISTENER, WORKER, LEADER, LOCK));
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR, LEADER, LOCK));
     n1.cutAtCommitOf(n1.owns("x"));
     n1.request("x");
 
@@ -112,7 +111,7 @@ final class InterferenceScenarios extends Script {
 
   @Checks(NOTHING_LEFT_BEHIND)
   void an_actor_that_is_moved_back_to_its_overdue_work_runs_elsewhere() {
-    ScriptedMember n1 = member(oneOf(PARALLEL_LISTENER, WORKER));
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR));
     ScriptedMember n2 = member();
     n1.block("stop x");
     n1.take("x");
@@ -178,7 +177,7 @@ final class InterferenceScenarios extends Script {
   /** Returns a member that rebalances, and whose placement strategy is a callback such as "choose among [n1]". */
   private ScriptedMember memberWithStrategy() {
     AtomicReference<ScriptedMember> host = new AtomicReference<>();
-    ScriptedMember member = member(LISTENER, builder -> builder.rebalance(true).placement((actors, loads) -> {
+    ScriptedMember member = member(WORKER, builder -> builder.rebalance(true).placement((actors, loads) -> {
       host.get().callback("choose among " + loads.keySet());
       return new LeastLoaded().choose(actors, loads);
     }));

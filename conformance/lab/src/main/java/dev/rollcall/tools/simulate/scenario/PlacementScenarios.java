@@ -7,7 +7,6 @@ import static dev.rollcall.tools.history.Guarantee.SETTINGS_TAKE_EFFECT;
 import static dev.rollcall.tools.history.Guarantee.SIZE_CHANGES_NOTHING;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterObserver;
 import dev.rollcall.Complaint;
 import dev.rollcall.LeastLoaded;
@@ -299,7 +298,7 @@ final class PlacementScenarios extends ClusterScript {
   void a_member_leaves_many_required_actors_to_the_one_that_has_claimed_them_until_that_stalls() {
     ScriptedMember n1 = host(builder -> {});
     Consumer<MemberBuilder> gateway = builder -> builder.hostsActors(false).requiredActors(actors(MANY));
-    ScriptedMember claimant = run().start(run().fleet().add(), WorkKind.LISTENER, gateway);
+    ScriptedMember claimant = run().startWithoutFactory(gateway);
     claimant.cutAtCommitOf(
         new Condition("a claim is stored", () -> !Kinds.REQUIRED.byNode(run().registry()).isEmpty()));
     joined(claimant);
@@ -398,7 +397,7 @@ final class PlacementScenarios extends ClusterScript {
 
   /** Starts a member whose actors are only counted. The history would take quadratic time for so many. */
   private ScriptedMember host(Consumer<MemberBuilder> options) {
-    return member(WorkKind.LISTENER, options.andThen(builder -> builder.actorListener(ActorListener.SILENT)));
+    return joined(run().startWithoutFactory(options));
   }
 
   private void crashAndAwaitFailure(ScriptedMember member) {

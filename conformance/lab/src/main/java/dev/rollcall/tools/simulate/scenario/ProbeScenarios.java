@@ -111,7 +111,7 @@ final class ProbeScenarios extends ClusterScript {
   @Checks(UNREACHABLE_NODE_STAYS_OUT)
   void a_node_that_was_kept_out_joins_after_four_failure_timeouts_without_a_live_member() {
     run().fleet().network().enableProbes();
-    ScriptedMember n1 = member(WorkKind.LISTENER, builder -> builder.drain(CompletableFuture::new));
+    ScriptedMember n1 = member(WorkKind.WORKER, builder -> builder.drain(CompletableFuture::new));
     ScriptedMember last = keptOutBy(n1);
 
     either(n1::leave, n1::crash);
@@ -317,11 +317,11 @@ final class ProbeScenarios extends ClusterScript {
   }
 
   private ScriptedMember awaitingOutsider(FleetMember machine) {
-    return run().start(machine, WorkKind.LISTENER, builder -> {});
+    return run().start(machine, WorkKind.WORKER, builder -> {});
   }
 
   private ScriptedMember outsiderThatDoesNotAwaitProbes() {
-    return run().start(run().fleet().add(), WorkKind.LISTENER, builder -> builder.joinAwaitsProbes(false));
+    return run().start(run().fleet().add(), WorkKind.WORKER, builder -> builder.joinAwaitsProbes(false));
   }
 
   private static Condition reports(ScriptedMember member, Code code, String... parts) {

@@ -6,10 +6,10 @@ import static dev.rollcall.tools.history.Guarantee.LAST_REQUEST_WINS;
 import static dev.rollcall.tools.history.Guarantee.NOTHING_LEFT_BEHIND;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.JOB;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LEADER;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.LISTENER;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LOCK;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.SERVICE;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER_ON_EXECUTOR;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.CONFLICT_COMMITS;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_COMMITTED;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_COMMITTED_LATER;
@@ -25,7 +25,7 @@ final class RequestScenarios extends Script {
   @Checks(LAST_REQUEST_WINS)
   void requests_for_an_actor_take_effect_in_call_order() {
     // The host is the primary, which reads before it deactivates, unless another member has joined first.
-    either(() -> {}, () -> member(LISTENER, builder -> builder.hostsActors(false)));
+    either(() -> {}, this::gateway);
     ScriptedMember host = member();
     either(() -> {}, () -> host.take("x"));
 
@@ -42,7 +42,7 @@ final class RequestScenarios extends Script {
 
   @Checks(LAST_REQUEST_WINS)
   void a_deactivation_waits_for_all_earlier_placements() {
-    member(LISTENER, builder -> builder.hostsActors(false));
+    gateway();
     ScriptedMember n2 = member();
 
     n2.place("x");
@@ -123,7 +123,7 @@ final class RequestScenarios extends Script {
 
   @Checks({LAST_REQUEST_WINS, NOTHING_LEFT_BEHIND})
   void a_release_undoes_a_request_whose_outcome_is_unknown() {
-    ScriptedMember n1 = member(oneOf(LISTENER, LEADER, LOCK));
+    ScriptedMember n1 = member(oneOf(WORKER, LEADER, LOCK));
     n1.inject(oneOf(UNKNOWN_COMMITTED, UNKNOWN_NOT_COMMITTED, UNKNOWN_COMMITTED_LATER));
 
     n1.request("x");
@@ -168,7 +168,7 @@ final class RequestScenarios extends Script {
 
   @Checks({FUTURES_TELL_THE_TRUTH, NOTHING_LEFT_BEHIND})
   void a_request_whose_reply_is_lost_in_an_outage_has_an_unknown_outcome() {
-    ScriptedMember n1 = member(oneOf(LISTENER, WORKER));
+    ScriptedMember n1 = member(oneOf(WORKER, WORKER_ON_EXECUTOR));
 
     n1.cutAtCommitOf(n1.owns("x"));
     await((oneOf(false, true) ? n1.place("x") : n1.activate("x")).fails(OutcomeUnknownException.class), RECOVERY);
@@ -264,7 +264,7 @@ final class RequestScenarios extends Script {
 
   @Checks(FUTURES_COMPLETE)
   void a_callback_can_wait_for_a_stop_that_is_queued_behind_it() {
-    ScriptedMember n1 = member(LISTENER);
+    ScriptedMember n1 = singleThreadedMember();
     n1.take("x");
     n1.on("start y", () -> n1.deactivate("x").future().get());
 

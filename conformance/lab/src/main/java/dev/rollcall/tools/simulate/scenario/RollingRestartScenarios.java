@@ -138,7 +138,7 @@ final class RollingRestartScenarios extends ClusterScript {
       case NONE, ANSWERING -> fleet.network().disableProbes();
       case SENDING -> fleet.network().enableProbes();
     }
-    ScriptedMember member = run().start(fleet.add(node, setup.config, setup.settings), WorkKind.LISTENER, builder -> {
+    ScriptedMember member = run().start(fleet.add(node, setup.config, setup.settings), WorkKind.WORKER, builder -> {
       if (setup.probes == Probes.ANSWERING) {
         builder.probes(new AnsweringProbes());
       }

@@ -8,6 +8,7 @@ import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.simulate.cluster.DecisionChecks;
 import dev.rollcall.tools.simulate.cluster.FleetInvariants;
+import dev.rollcall.tools.simulate.cluster.SimulatedThreads;
 import dev.rollcall.tools.simulate.schedule.ScheduledAction;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -74,7 +75,7 @@ abstract class Script {
   }
 
   final ScriptedMember member() {
-    return member(WorkKind.LISTENER);
+    return member(WorkKind.WORKER);
   }
 
   final ScriptedMember member(WorkKind kind) {
@@ -84,6 +85,17 @@ abstract class Script {
   /** Starts the next of n1, n2 and so on, and waits until it has joined. The first one becomes primary. */
   final ScriptedMember member(WorkKind kind, Consumer<MemberBuilder> options) {
     return joined(run.start(run.fleet().add(), kind, options));
+  }
+
+  /** Returns a member whose {@code actorExecutor} has one thread, so that a blocked open or close delays the others. */
+  final ScriptedMember singleThreadedMember() {
+    return joined(run.start(run.fleet().add(), WorkKind.WORKER_ON_EXECUTOR,
+        (member, builder) -> builder.actorExecutor(SimulatedThreads.oneAtATime(member::inBackground))));
+  }
+
+  /** Returns a member that hosts no actors. */
+  final ScriptedMember gateway() {
+    return joined(run.startWithoutFactory(builder -> builder.hostsActors(false)));
   }
 
   final ScriptedMember joined(ScriptedMember member) {
@@ -118,7 +130,7 @@ abstract class Script {
 
   /** Starts the next process, which does not join. */
   final ScriptedMember outsider() {
-    return run.start(run.fleet().add(), WorkKind.LISTENER, builder -> {});
+    return run.start(run.fleet().add(), WorkKind.WORKER, builder -> {});
   }
 
   /** Starts a process with the same node id and settings on another machine, and asks it to join. */

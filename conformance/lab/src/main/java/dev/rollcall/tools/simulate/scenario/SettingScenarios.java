@@ -197,7 +197,7 @@ final class SettingScenarios extends ClusterScript {
   void a_leave_waits_for_the_drain_hook_up_to_the_drain_timeout() {
     member();
     CompletableFuture<Void> drained = new CompletableFuture<>();
-    ScriptedMember n2 = member(WorkKind.LISTENER, builder -> builder.drain(() -> drained));
+    ScriptedMember n2 = member(WorkKind.WORKER, builder -> builder.drain(() -> drained));
     Duration drain = oneOf(SOON, DRAIN_TIMEOUT.multipliedBy(2));
 
     Call<?> leave = n2.leave();
@@ -225,7 +225,7 @@ final class SettingScenarios extends ClusterScript {
   @Checks(SETTINGS_TAKE_EFFECT)
   void close_waits_for_the_leave_only_as_long_as_it_may() {
     member();
-    ScriptedMember n2 = member(WorkKind.LISTENER, builder -> builder.leaveOnClose(SOON).drain(CompletableFuture::new));
+    ScriptedMember n2 = member(WorkKind.WORKER, builder -> builder.leaveOnClose(SOON).drain(CompletableFuture::new));
 
     awaitAt(n2.close().succeeds(), now().plus(SOON), MOMENT);
   }
@@ -233,7 +233,7 @@ final class SettingScenarios extends ClusterScript {
   @Checks(SETTINGS_TAKE_EFFECT)
   void a_member_can_leave_when_it_is_closed() {
     ScriptedMember n1 = member();
-    ScriptedMember n2 = member(WorkKind.LISTENER, builder -> builder.leaveOnClose(LEASE));
+    ScriptedMember n2 = member(WorkKind.WORKER, builder -> builder.leaveOnClose(LEASE));
 
     await(n2.close().succeeds().and(n1.saw("left n2")));
   }

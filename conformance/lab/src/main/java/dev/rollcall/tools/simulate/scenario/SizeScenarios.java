@@ -74,7 +74,7 @@ final class SizeScenarios extends ClusterScript {
 
   private ScriptedMember memberNamed(String id, String address, String tag) {
     FleetMember machine = run().fleet().add(NodeId.of(id), MembershipConfig.DEFAULT, ScenarioRun.SETTINGS);
-    return joined(run().start(machine, WorkKind.LISTENER, builder -> builder.address(address).tag("note", tag)));
+    return joined(run().start(machine, WorkKind.WORKER, builder -> builder.address(address).tag("note", tag)));
   }
 
   @Checks(SIZE_CHANGES_NOTHING)

@@ -133,7 +133,7 @@ final class SlowStepScenarios extends ClusterScript {
   }
 
   private ScriptedMember start() {
-    ScriptedMember started = run().start(run().fleet().add(MembershipConfig.DEFAULT, EAGER), WorkKind.LISTENER,
+    ScriptedMember started = run().start(run().fleet().add(MembershipConfig.DEFAULT, EAGER), WorkKind.WORKER,
         (member, builder) -> builder.metrics(new MemberMetrics() {
           @Override
           public void step(String action, String result, Duration took) {

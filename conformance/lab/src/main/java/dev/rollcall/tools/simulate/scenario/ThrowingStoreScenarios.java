@@ -4,7 +4,6 @@ import static dev.rollcall.tools.history.Guarantee.NO_SPLIT_BRAIN;
 import static dev.rollcall.tools.history.Guarantee.RECOVERS_OR_NEEDS_RESTART;
 import static dev.rollcall.tools.simulate.cluster.FaultyStore.ThrowPoint.AFTER_COMMIT;
 import static dev.rollcall.tools.simulate.cluster.FaultyStore.ThrowPoint.BEFORE_COMMIT;
-import static dev.rollcall.tools.simulate.cluster.FaultyStore.ThrowPoint.IN_BEGIN;
 import static dev.rollcall.tools.simulate.cluster.FaultyStore.ThrowPoint.IN_READ;
 
 import dev.rollcall.ActorId;
@@ -100,8 +99,8 @@ abstract class ThrowingStoreScenarios extends ClusterScript {
     void all_actors_run_after_store_calls_have_thrown_while_they_moved() {
       Consumer<MemberBuilder> shards =
           builder -> builder.requiredActors(SHARDS.stream().map(ActorId::of).toList()).rebalance(true);
-      List<ScriptedMember> all =
-          Stream.of(WorkKind.WORKER, WorkKind.LISTENER, WorkKind.WORKER).map(kind -> member(kind, shards)).toList();
+      List<ScriptedMember> all = Stream.of(WorkKind.WORKER, WorkKind.WORKER_ON_EXECUTOR, WorkKind.WORKER)
+          .map(kind -> member(kind, shards)).toList();
       ScriptedMember n1 = all.get(0);
       pass(POLL);
 
@@ -132,7 +131,7 @@ abstract class ThrowingStoreScenarios extends ClusterScript {
       WorkKind kind = oneOf(WorkKind.WORKER, WorkKind.LEADER);
       // Only the release may commit during the fault, because a simulated event loop does not survive this error.
       // So the fault lies between two heartbeats, and spares the primary, which also commits when it cleans up.
-      member(WorkKind.LISTENER, builder -> builder.hostsActors(false));
+      gateway();
       ScriptedMember n2 = member(kind);
       n2.take("x");
       nextHeartbeat(n2);

@@ -4,12 +4,10 @@ import dev.rollcall.tools.history.Name;
 
 /** The ways in which an application works under a name. Each has a start and a stop callback in a {@link Script}. */
 enum WorkKind {
-  /** An actor, with {@code activated} and {@code deactivated} on the listener thread. */
-  LISTENER,
-  /** The same on an {@code actorExecutor}. */
-  PARALLEL_LISTENER,
   /** An actor, with a factory's {@code open} and the worker's {@code close}. */
   WORKER,
+  /** The same on an {@code actorExecutor}. */
+  WORKER_ON_EXECUTOR,
   /** A campaign, with {@code gained} and {@code lost}. */
   LEADER,
   /** A job of {@code whileLeading}, which stops when it is interrupted. */
@@ -20,7 +18,7 @@ enum WorkKind {
   LOCK;
 
   boolean isActor() {
-    return this == LISTENER || this == PARALLEL_LISTENER || this == WORKER;
+    return this == WORKER || this == WORKER_ON_EXECUTOR;
   }
 
   /** Returns the name under which the store records the owner. */

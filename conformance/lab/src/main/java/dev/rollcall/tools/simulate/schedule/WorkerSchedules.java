@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Schedules for situations of workers that random faults do not reach. The seed decides who has a factory. */
+/** Schedules for situations of workers that random faults do not reach. The seed decides who has an actor executor. */
 public final class WorkerSchedules {
   private static final List<NodeId> ALL = List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3"));
 

@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ActorFactory;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
@@ -75,6 +76,12 @@ public final class Builds {
 
   public static MemberBuild withListener(UnaryOperator<MembershipListener> change) {
     return withEnvironment(all -> Environments.withCode(all, code -> code.withListener(change.apply(code.listener()))));
+  }
+
+  /** Returns a build that replaces the actor factory of each member that has one. */
+  public static MemberBuild withFactory(UnaryOperator<ActorFactory> change) {
+    return withEnvironment(
+        all -> Environments.withCode(all, code -> code.withActorFactory(code.actorFactory().map(change))));
   }
 
   /** Returns members that take the action only under a further condition, of which the specification knows nothing. */

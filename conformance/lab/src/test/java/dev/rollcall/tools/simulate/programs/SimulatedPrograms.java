@@ -4,7 +4,6 @@ import static dev.rollcall.tools.simulate.cluster.Fleets.timeouts;
 
 import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.LeastLoaded;
@@ -30,15 +29,16 @@ import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.Fleets;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
+import dev.rollcall.tools.simulate.cluster.SimulatedThreads;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -217,30 +217,24 @@ final class SimulatedPrograms implements AutoCloseable {
 
   /** 400 shards open in 0.4 of a lease each, 16 at a time. The first asks for more memory than the heap has. */
   String queuedStartsAfterOom() {
-    return queuedStarts(400, (builder, start) -> builder.actorFactory((shard, fence) -> {
-      start.run();
-      return () -> {};
-    }));
+    return queuedStarts(400, builder -> builder);
   }
 
-  /** The same with 40 shards, which a listener starts one at a time. */
+  /** The same with 40 shards, which an actor executor opens one at a time. */
   String queuedCallbacksAfterOom() {
-    return queuedStarts(40, (builder, start) -> builder.actorListener(new ActorListener() {
-      @Override
-      public void activated(ActorId actor, long epoch) {
-        start.run();
-      }
-    }));
+    Executor oneThread = SimulatedThreads.oneAtATime(task -> fleet.time().at(fleet.time().nowNanos(), task));
+    return queuedStarts(40, builder -> builder.actorExecutor(oneThread));
   }
 
-  private String queuedStarts(int count, BiFunction<MemberBuilder, Runnable, MemberBuilder> host) {
+  private String queuedStarts(int count, UnaryOperator<MemberBuilder> options) {
     AtomicBoolean hasFailed = new AtomicBoolean();
     List<ActorId> shards = IntStream.range(0, count).mapToObj(i -> ActorId.of("shard" + i)).toList();
-    return restartWithin(20, join(builder -> host.apply(builder.requiredActors(shards), () -> {
+    return restartWithin(20, join(builder -> options.apply(builder).requiredActors(shards).actorFactory((id, fence) -> {
       if (!hasFailed.getAndSet(true)) {
         runOutOfMemory();
       }
       block(CONFIG.leaseDuration().toMillis() * 4 / 10);
+      return () -> {};
     })));
   }
 

@@ -1,7 +1,6 @@
 package dev.rollcall.tools.simulate.programs;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
@@ -49,8 +48,8 @@ public abstract class UserProgram implements Callable<String> {
   private final AtomicInteger starts = new AtomicInteger();
   private volatile boolean hasOverlapped;
 
-  /** A listener takes long to start an actor that it inherits from a leaving member. */
-  public static final class SlowListener extends UserProgram {
+  /** A factory takes long to open an actor that its member inherits from a leaving one. */
+  public static final class SlowOpen extends UserProgram {
     @Override
     String run() throws Exception {
       ClusterMember first = host(0);
@@ -64,16 +63,9 @@ public abstract class UserProgram implements Callable<String> {
     }
 
     private ClusterMember host(int leasesToStart) throws Exception {
-      return join(builder -> builder.actorListener(new ActorListener() {
-        @Override
-        public void activated(ActorId actor, long epoch) {
-          start(actor, leasesToStart);
-        }
-
-        @Override
-        public void deactivated(ActorId actor, long epoch) {
-          stop(actor);
-        }
+      return join(builder -> builder.actorFactory((actor, fence) -> {
+        start(actor, leasesToStart);
+        return () -> stop(actor);
       }));
     }
   }

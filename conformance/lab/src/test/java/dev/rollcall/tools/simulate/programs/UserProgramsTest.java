@@ -16,7 +16,7 @@ class UserProgramsTest {
   private record Case(Class<? extends UserProgram> program, String result) {}
 
   private static final List<Case> CASES = List.of(
-      new Case(UserProgram.SlowListener.class, "starts: 2"),
+      new Case(UserProgram.SlowOpen.class, "starts: 2"),
       new Case(UserProgram.SlowService.class, "starts: 2"),
       new Case(UserProgram.SlowRestore.class, "starts: 1"),
       new Case(UserProgram.QueuedRestores.class, "restored: 40"),

@@ -28,8 +28,7 @@ class HookScenariosTest {
   @Test
   void each_option_that_takes_code_has_cases_or_a_reason() {
     List<String> withCases = List.of("listener", "drain", "metrics", "executor");
-    List<String> ofActors =
-        List.of("actorListener", "actorFactory", "actorExecutor", "placement", "requiredActors", "workers");
+    List<String> ofActors = List.of("actorFactory", "actorExecutor", "placement", "requiredActors", "workers");
     // The member needs their answers, so it cannot continue as if a failed call had succeeded.
     List<String> inputs = List.of("probes", "clock", "wallClock");
 

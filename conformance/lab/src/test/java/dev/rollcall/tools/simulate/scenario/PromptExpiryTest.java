@@ -64,8 +64,9 @@ class PromptExpiryTest {
       @SuppressWarnings("UnusedMethod") // Scenarios are found by reflection.
       void expire() {
         ScriptedMember n1 = member();
-        n1.block("start x");
-        n1.take("x");
+        n1.block("primaryLost n1");
+        n1.resign();
+        await(n1.saw("primaryLost n1"));
         n1.cut();
         pass(LEASE.multipliedBy(2));
         n1.unblockAll();

@@ -1,22 +1,16 @@
 package dev.rollcall.tools.simulate.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterMember;
-import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.runtime.Environments;
-import dev.rollcall.runtime.MemberEnvironment;
-import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
@@ -24,11 +18,8 @@ import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -104,52 +95,28 @@ class FleetApplicationsTest {
 
   @Test
   @Tag("slow")
-  void the_simulation_detects_a_listeners_actors_that_keep_running_after_the_lease_expires() {
-    MemberBuild keepsActors = Builds.withEnvironment(
-        all -> Environments.withCode(all, code -> code.withActorListener(neverStopping(code.actorListener()))));
-
-    assertThat(brokenByAnOutage(keepsActors)).contains("StopsWithLease");
+  void the_simulation_detects_workers_that_stay_open_after_the_lease_expires() {
+    assertThat(brokenByAnOutage(Builds.withFactory(FleetApplicationsTest::neverClosing))).contains("StopsWithLease");
   }
 
-  private static ActorListener neverStopping(ActorListener listener) {
-    Set<ActorId> started = new HashSet<>();
-    return new ActorListener() {
-      @Override
-      public void activated(ActorId actor, long epoch) {
-        if (started.add(actor)) {
-          listener.activated(actor, epoch);
-        }
+  private static ActorFactory neverClosing(ActorFactory factory) {
+    Set<ActorId> opened = new HashSet<>();
+    return (actor, fence) -> {
+      if (opened.add(actor)) {
+        factory.open(actor, fence);
       }
+      return () -> {};
     };
   }
 
   @Test
   @Tag("slow")
   void the_simulation_detects_actor_workers_that_get_a_wrong_fence() {
-    MemberBuild likeListener = Builds.withEnvironment(all -> all.code().actorFactory().map(factory -> {
-      MemberEnvironment withListener = Environments.withCode(all,
-          code -> code.withActorFactory(Optional.empty()).withActorListener(asListener(factory)));
-      return Environments.withActorExecutor(withListener, all.executors().pool().apply(Purpose.OPEN));
-    }).orElse(all));
+    MemberBuild wrongFence = Builds.withFactory(factory -> (actor, fence) -> factory.open(actor,
+        new ActorFence(new Keys("unused"), actor, new ActorHost(NodeId.of("unused"), 1), fence.token())));
 
     assertThat(brokenByAnOutage(MemberActions.STANDARD)).isEmpty();
-    assertThat(brokenByAnOutage(likeListener)).containsOnly("ClosedWorkersAreFenced");
-  }
-
-  private static ActorListener asListener(ActorFactory factory) {
-    Map<ActorId, AutoCloseable> workers = new HashMap<>();
-    return new ActorListener() {
-      @Override
-      public void activated(ActorId actor, long epoch) {
-        Fence fence = new ActorFence(new Keys("unused"), actor, new ActorHost(NodeId.of("unused"), 1), epoch);
-        assertThatCode(() -> workers.put(actor, factory.open(actor, fence))).doesNotThrowAnyException();
-      }
-
-      @Override
-      public void deactivated(ActorId actor, long epoch) {
-        assertThatCode(workers.remove(actor)::close).doesNotThrowAnyException();
-      }
-    };
+    assertThat(brokenByAnOutage(wrongFence)).containsOnly("ClosedWorkersAreFenced");
   }
 
   @Test

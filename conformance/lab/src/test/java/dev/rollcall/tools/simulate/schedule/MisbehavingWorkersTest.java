@@ -46,7 +46,7 @@ class MisbehavingWorkersTest {
 
   /**
    * Returns the properties violated in any of three runs. Several seeds are needed, because the seed decides which
-   * members have an actor factory.
+   * members host actors, and with which options.
    */
   private static List<String> violated(MemberBuild build, Entry fault) {
     List<Entry> entries = new ArrayList<>(List.of(fault, at(20, HEAL_CALLBACKS, null)));
@@ -61,10 +61,7 @@ class MisbehavingWorkersTest {
   }
 
   private static MemberBuild withWorkers(UnaryOperator<ActorWorker> wrapper) {
-    return Builds.withEnvironment(all -> all.code().actorFactory()
-        .map(factory -> Environments.withFactory(all,
-            (actor, fence) -> wrapper.apply((ActorWorker) factory.open(actor, fence))))
-        .orElse(all));
+    return Builds.withFactory(factory -> (actor, fence) -> wrapper.apply((ActorWorker) factory.open(actor, fence)));
   }
 
   @Test
@@ -92,9 +89,8 @@ class MisbehavingWorkersTest {
   void the_simulation_detects_a_worker_whose_fence_checks_only_the_epoch() {
     MemberBuild epochOnly = assembly -> {
       AtomicReference<MemberBuild.Started> member = new AtomicReference<>();
-      member.set(Builds.withEnvironment(all -> all.code().actorFactory().map(factory -> Environments.withFactory(all,
-          (actor, fence) -> factory.open(actor, member.get().api().actors().fence(actor).orElse(fence)))).orElse(all))
-          .start(assembly));
+      member.set(Builds.withFactory(factory -> (actor, fence) -> factory.open(actor,
+          member.get().api().actors().fence(actor).orElse(fence))).start(assembly));
       return member.get();
     };
     assertThat(violated(MemberActions.STANDARD, WorkerSchedules::outage)).isEmpty();

@@ -35,13 +35,14 @@ import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import dev.rollcall.tools.simulate.schedule.SimulationResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -56,7 +57,8 @@ class UpgradeTest {
   private static final int SEEDS = 20;
   private static final Duration ROUND_TRIP = Duration.ofMillis(2);
 
-  private final PreviousBuild previous = new PreviousBuild();
+  private final PreviousBuild previous = new PreviousBuild(false);
+  private final PreviousBuild previousWithListener = new PreviousBuild(true);
 
   /** An interface for calling the {@code Doctor} of the previous release. */
   private interface PreviousDoctor {
@@ -68,14 +70,11 @@ class UpgradeTest {
     Optional<ClusterStatus> read();
   }
 
-  /**
-   * Asserts that the previous release's tools can read the store. Its repair tool (the doctor) must not offer to remove
-   * unrecognized keys.
-   */
+  /** Asserts that the previous release's tools can read the store, and that its doctor finds no defect. */
   private void assertThatPreviousToolsRead(MemoryStore store) {
     List<Defect> defects =
         previous.open(PreviousDoctor.class, "doctor.Doctor", store, Fleet.CLUSTER).examine().orElseThrow().defects();
-    assertThat(defects).filteredOn(defect -> defect.kind() != Defect.Kind.UNKNOWN || defect.removable()).isEmpty();
+    assertThat(defects).isEmpty();
     ClusterStatus old =
         previous.open(PreviousStatusReader.class, "status.StatusReader", store, Fleet.CLUSTER).read().orElseThrow();
     ClusterStatus current = new StatusReader(store, Fleet.CLUSTER).read().orElseThrow();
@@ -90,7 +89,7 @@ class UpgradeTest {
     Map<Boolean, Set<String>> steps =
         Map.of(true, new ConcurrentSkipListSet<>(), false, new ConcurrentSkipListSet<>());
     LongStream.rangeClosed(1, SEEDS).parallel().forEach(seed -> {
-      RandomUpgrade upgrade = new RandomUpgrade(seed, previous);
+      RandomUpgrade upgrade = new RandomUpgrade(seed, seed % 2 == 0 ? previous : previousWithListener);
       SimulationResult result = upgrade.run();
       assertThat(result.passed()).as(() -> result.passed() ? "" : upgrade.explain(result)).isTrue();
       assertThat(upgrade.skipped()).as("views that follow a gap, with seed %d", seed).isZero();
@@ -118,6 +117,45 @@ class UpgradeTest {
     }
     assertThat(steps).doesNotContainKeys("MarkNodeFailed", "TakeOver");
     assertNoViolations(fleet);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_listener_of_the_previous_release_hands_its_actors_to_a_factory_and_takes_them_back(boolean isGraceful) {
+    Fleet fleet = Fleets.checked(MembershipConfig.DEFAULT, false, 1);
+    List<String> events = new ArrayList<>();
+    Function<String, Consumer<MemberBuilder>> recording = build -> builder -> builder.rebalance(false)
+        .actorFactory((actor, fence) -> {
+          // Only the listener's adapter passes this type of fence.
+          String worker = (fence instanceof PreviousBuild.Epoch ? " listener " : " factory ") + actor + fence.token();
+          events.add("start " + build + worker);
+          return () -> events.add("stop " + build + worker);
+        });
+    List<String> actors = List.of("a", "b", "c");
+    FleetMember old = start(fleet, previousWithListener, recording.apply("old"));
+    actors.forEach(actor -> old.api().actors().place(ActorId.of(actor)));
+    await(fleet, "the actors run", () -> events.size() == 3, polls(fleet, 3));
+
+    FleetMember upgraded = start(fleet, MemberActions.STANDARD, recording.apply("new"));
+    depart(fleet, old, isGraceful);
+    await(fleet, "the factory has the actors", () -> events.size() == 9, Duration.ofMinutes(1));
+    FleetMember rolledBack = start(fleet, previousWithListener, recording.apply("old"));
+    depart(fleet, upgraded, isGraceful);
+    await(fleet, "the listener has the actors", () -> events.size() == 15, Duration.ofMinutes(1));
+
+    assertThat(actors).allSatisfy(actor -> assertThat(events).containsSubsequence(
+        "start old listener " + actor + 1, "stop old listener " + actor + 1, "start new factory " + actor + 2,
+        "stop new factory " + actor + 2, "start old listener " + actor + 3));
+    assertThat(rolledBack.api().actors().count()).isEqualTo(3);
+    assertThatPreviousToolsRead(fleet.store());
+    assertNoViolations(fleet);
+  }
+
+  private static void depart(Fleet fleet, FleetMember member, boolean isGraceful) {
+    if (isGraceful) {
+      await(fleet, "the member has left", member.leave()::isDone, polls(fleet, 3));
+    }
+    member.crash();
   }
 
   @Test
@@ -158,7 +196,7 @@ class UpgradeTest {
   }
 
   @Test
-  void a_new_strategy_does_not_rebalance_until_the_last_host_of_the_previous_release_has_left() {
+  void a_new_strategy_does_not_rebalance_while_a_host_of_the_previous_release_states_another() {
     Fleet fleet = Fleets.checked(MembershipConfig.DEFAULT, false, 1);
     start(fleet, previous, builder -> builder.hostsActors(false));
     FleetMember old = start(fleet, previous, builder -> builder.tag("zone", "b"));
@@ -239,9 +277,7 @@ class UpgradeTest {
   }
 
   private static void restart(Fleet fleet, FleetMember member, MemberBuild build) {
-    CompletableFuture<Void> left = member.leave();
-    await(fleet, "the member has left", left::isDone, polls(fleet, 3));
-    member.crash();
+    depart(fleet, member, true);
     fleet.useBuilds((node, time) -> build);
     member.start();
     awaitRecovery(fleet);
