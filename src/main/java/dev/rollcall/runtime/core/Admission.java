@@ -161,9 +161,10 @@ public final class Admission {
       long began = owner.nanos();
       try (Transaction transaction = member.forApplication.store().begin(timeout)) {
         // A store may defer the request until the first read. The second read measures the network alone.
-        transaction.get(member.node.keys().format());
+        // Every role needs these two kinds of key, so no other unreadable key can prolong the throttling.
+        transaction.get(member.node.keys().heartbeat(member.self));
         long granted = owner.nanos();
-        transaction.get(member.node.keys().viewNumber());
+        transaction.get(member.node.keys().primary());
         boolean isPrompt = granted - began < toleratedNanos(owner.nanos() - granted);
         owner.change(() -> {
           ended(isPrompt);

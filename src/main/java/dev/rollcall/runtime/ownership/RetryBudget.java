@@ -121,7 +121,10 @@ public final class RetryBudget {
   private void releaseAll() {
     pace.reset();
     current = null;
-    Optional.ofNullable(nextTurn).ifPresent(Owner.Timer::cancel);
+    if (nextTurn == null) {
+      return; // No name waits, and searching them all after each success would take quadratic time.
+    }
+    nextTurn.cancel();
     nextTurn = null;
     for (Failing name : allFailing()) {
       if (!name.waiting.isEmpty()) {

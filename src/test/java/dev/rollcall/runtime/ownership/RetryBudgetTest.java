@@ -2,8 +2,10 @@ package dev.rollcall.runtime.ownership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.rollcall.ActorId;
 import dev.rollcall.protocol.ClockReading;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -155,6 +157,25 @@ class RetryBudgetTest {
 
     assertThat(attempts).containsExactlyInAnyOrderElementsOf(waiting);
     assertThat(reported()).isEmpty();
+  }
+
+  @Test
+  void the_end_of_a_fault_releases_each_name_once_and_takes_linear_work() {
+    long ofFew = bytesToRecover(500);
+
+    assertThat(bytesToRecover(4_000)).isLessThan(2 * 8 * ofFew);
+  }
+
+  /** Counts allocated bytes, because a search of the names has no other effect that is independent of the load. */
+  private long bytesToRecover(int count) {
+    List<String> waiting = fail(actors, "actor-", count);
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    unreadable.clear();
+    long before = threads.getCurrentThreadAllocatedBytes();
+    pass(POLL);
+    long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+    assertThat(attempts).hasSameSizeAs(waiting).doesNotHaveDuplicates();
+    return bytes;
   }
 
   @Test
