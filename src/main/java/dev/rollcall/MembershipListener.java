@@ -72,11 +72,18 @@ public interface MembershipListener {
    */
   default void changed(MembershipChange change, MembershipView view) {}
 
-  /** Invoked when there is a new primary, possibly this node. Intermediate terms may be skipped. */
+  /**
+   * Invoked when there is a new primary, possibly this node. Intermediate terms may be skipped. Start the primary's
+   * work here, and stop it in {@link #primaryLost}. Neither event is dropped if it is about this member's own term.
+   */
   default void primaryElected(PrimaryInfo primary) {}
 
   /**
    * Invoked when {@code former}, possibly this node, is no longer primary. Precedes the next {@link #primaryElected}.
+   * This member's own term ends with its lease: this callback then follows {@link #leaseLost} at once.
+   *
+   * <p>At a graceful handover, the next primary does not wait for this callback to return. If the work must have
+   * stopped by then, use an {@link Election} instead.
    */
   default void primaryLost(PrimaryInfo former) {}
 
@@ -117,7 +124,8 @@ public interface MembershipListener {
 
   /**
    * Invoked after events were dropped because 1,000 callbacks were queued behind a blocked listener. State derived from
-   * earlier events may be stale, so query the member for its view and primary. Lease events are never dropped.
+   * earlier events may be stale, so query the member for its view and primary. Events about this member's lease
+   * and its own term as primary are never dropped.
    *
    * @param events the number of dropped events
    */

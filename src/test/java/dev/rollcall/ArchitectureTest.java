@@ -62,10 +62,11 @@ class ArchitectureTest {
   private static final String DISPATCH = ".*\\.(runtime\\.dispatch\\..*|ActorCalls)";
   /** The classes that complete or cancel futures of their own, which the application never sees. */
   private static final String WITH_INTERNAL_FUTURES = ".*\\.(ActivationTask|Placer|LeaveTask\\$Drain|OwnershipTable"
-      + "|Candidacies|ElectionTask|MemberElection\\$JobService|PlacementWatches|ActorLocations|ObserverDriver)";
-  /** The classes that return futures to the application. */
+      + "|Candidacies|ElectionTask|MemberElection\\$JobService|PlacementWatches|ActorLocations|ObserverDriver"
+      + "|WorkerHandlers)";
+  /** The classes that return futures to the application, or cancel them in {@code close()}. */
   private static final String WITH_API_FUTURES =
-      ".*\\.(RunningMember|MemberDriver|MemberActors|MemberElection|MemberLock|LockRequests\\$Request)";
+      ".*\\.(RunningMember|Closing|MemberDriver|MemberActors|MemberElection|MemberLock|LockRequests\\$Request)";
 
   @ArchTest
   static final ArchRule production_code_does_not_depend_on_test_or_conformance_code = noClasses()

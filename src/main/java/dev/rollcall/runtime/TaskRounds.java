@@ -114,6 +114,7 @@ final class TaskRounds {
   /** Publishes the lease. If an outage has ended, also resets all retries, and returns true. */
   private boolean publish() {
     member.owner.publish(member.process().incarnation(), member.steps.lease(), member.wantsMembership());
+    member.dispatcher.primaryTerm.follow(member.process());
     if (!member.steps.takeEndOfOutage()) {
       return false;
     }

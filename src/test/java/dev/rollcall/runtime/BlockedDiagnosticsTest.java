@@ -110,7 +110,8 @@ class BlockedDiagnosticsTest {
 
     expireLease();
 
-    assertThat(timeline).containsExactlyInAnyOrder("leaseLost", "worker", "first service", "second service", "lock");
+    assertThat(timeline)
+        .containsExactlyInAnyOrder("leaseLost", "primaryLost n1", "worker", "first service", "second service", "lock");
     unblock();
     n1.environment().executors().supervisor().diagnostics.flush().get(1, MINUTES);
     assertThat(log.warnings("lease lost")).hasSize(1);
@@ -135,7 +136,7 @@ class BlockedDiagnosticsTest {
 
     expireLease();
 
-    assertThat(timeline).containsExactlyInAnyOrder("refused", "worker", "leaseLost");
+    assertThat(timeline).containsExactlyInAnyOrder("refused", "worker", "leaseLost", "primaryLost n1");
   }
 
   @Test

@@ -74,11 +74,15 @@ class CloseTest {
     assertThat(member.leaseLeft()).as(as).isZero();
     assertThat(member.view().size()).as(as).isZero();
     assertThat(member.primary()).as(as).isEmpty();
-    await(as + ": its threads end").atMost(Duration.ofSeconds(8)).until(() -> threadNames(member), List::isEmpty);
+    awaitEndOfThreads(member, as);
     for (CompletableFuture<?> future : requests) {
       awaitCompletion(future);
     }
     requests.clear();
+  }
+
+  private static void awaitEndOfThreads(ClusterMember member, String as) {
+    await(as + ": its threads end").atMost(Duration.ofSeconds(8)).until(() -> threadNames(member), List::isEmpty);
   }
 
   private static void awaitCompletion(CompletableFuture<?> future) throws Exception {
@@ -130,7 +134,9 @@ class CloseTest {
     String repeat = Seeds.announce("CloseTest, in a callback", seed);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS; round++) {
-      ClusterMember member = checks.start(plainMember(cluster, "m" + round).config(SHORT_LEASE));
+      boolean leaves = round % 2 == 0;
+      ClusterMember.Builder builder = plainMember(cluster, "m" + round).config(SHORT_LEASE);
+      ClusterMember member = checks.start(leaves ? builder : builder.leaveOnClose(Duration.ZERO));
       long last = 1L + random.nextInt(EVENTS);
       AtomicLong events = new AtomicLong();
       CountDownLatch closed = new CountDownLatch(1);
@@ -141,7 +147,11 @@ class CloseTest {
         }
       });
       use(member, closed);
-      assertGone(member, "round " + round + ", event " + last + "; " + repeat);
+      String as = "round " + round + ", event " + last + "; " + repeat;
+      if (leaves) {
+        awaitEndOfThreads(member, as); // The leave ends in the background.
+      }
+      assertGone(member, as);
     }
   }
 

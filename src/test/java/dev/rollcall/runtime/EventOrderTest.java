@@ -128,6 +128,6 @@ class EventOrderTest {
     });
     ManualMember.timeUntil(() -> timeline.contains(UNBLOCKED), Duration.ofMillis(1), n2);
 
-    assertThat(timeline).startsWith("leaseLost", UNBLOCKED).doesNotContain("opened");
+    assertThat(timeline).startsWith("leaseLost", "primaryLost n2", UNBLOCKED).doesNotContain("opened");
   }
 }

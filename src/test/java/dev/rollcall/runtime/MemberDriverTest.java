@@ -222,7 +222,7 @@ class MemberDriverTest {
   }
 
   @Test
-  void a_member_renews_its_lease_and_keeps_its_role_after_a_machine_suspension() {
+  void a_member_renews_its_lease_but_loses_its_term_after_a_machine_suspension() {
     for (ManualMember member : List.of(n1, n2)) {
       member.advance(LEASE);
       member.suspendFor(LEASE);
@@ -233,7 +233,8 @@ class MemberDriverTest {
       assertThat(member.listener().events()).containsSubsequence("leaseLost", "leaseRegained")
           .doesNotContain("failed n1");
     }
-    assertThat(n1.driver().process().isPrimary(n1.context().reading())).isTrue();
+    assertThat(n1.listener().events()).containsSequence("leaseLost", "primaryLost n1", "leaseRegained");
+    assertThat(n1.driver().isPrimary(n1.driver().process())).isFalse();
   }
 
   @Test

@@ -115,7 +115,8 @@ class MembersOnAnyStoreTest {
     awaitPrimaryAmong(others(members, paused));
     assertThat(paused.isPrimary()).isFalse();
     others(members, paused).forEach(other -> checks.listener(other).await("failed " + id));
-    checks.listener(paused).await("leaseLost");
+    checks.listener(paused).await("primaryLost " + id);
+    assertThat(checks.listener(paused).events()).containsSequence("leaseLost", "primaryLost " + id);
     links.get(paused).resume();
     checks.listener(paused).await("leaseRegained");
     assertThat(checks.listener(paused).events()).containsSubsequence("leaseLost", "failed " + id, "leaseRegained");
@@ -132,11 +133,12 @@ class MembersOnAnyStoreTest {
     List<Long> incarnations = incarnations(store, members);
     links.get(paused).pause();
     ClusterMember next = awaitPrimaryAmong(others(members, paused));
-    checks.listener(paused).clear();
+    checks.listener(paused).await("primaryLost " + id);
     links.get(paused).resume();
     checks.listener(paused).await("primaryElected " + next.node());
     assertThat(checks.listener(paused).events()).filteredOn(event -> event.startsWith("primary"))
-        .containsExactly("primaryLost " + id, "primaryElected " + next.node());
+        .endsWith("primaryElected " + id, "primaryLost " + id, "primaryElected " + next.node())
+        .containsOnlyOnce("primaryLost " + id);
     assertThat(incarnations(store, members)).isEqualTo(incarnations);
     assertThat(paused.isPrimary()).isFalse();
   }

@@ -72,6 +72,11 @@ public final class Handover {
     return done;
   }
 
+  /** Returns whether all actors that had stopped at the latest {@link #isDone} are handed over or given up. */
+  public boolean isIdle() {
+    return done || !limit.isSet();
+  }
+
   /** Returns whether the handover has ended because every other host is at its actor limit. */
   public boolean foundNoRoom() {
     return foundNoRoom;

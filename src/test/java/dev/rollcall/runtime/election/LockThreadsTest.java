@@ -1,7 +1,6 @@
 package dev.rollcall.runtime.election;
 
 import static dev.rollcall.runtime.TestMembers.LONG_LEASE;
-import static dev.rollcall.runtime.TestMembers.MEDIUM_LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -33,8 +32,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests locks on real threads. The lease is long, so that no lock is lost on a slow machine. */
 class LockThreadsTest {
@@ -140,27 +140,27 @@ class LockThreadsTest {
     n1.lock("stock").acquire().close();
   }
 
-  @Test
-  void closing_a_member_fails_its_lock_waiters_and_hands_over_the_lock_once_the_holder_releases_it() throws Exception {
-    Held held = n1.lock("stock").acquire();
+  @ParameterizedTest
+  @CsvSource({"PT1M, is leaving", "PT0S, was closed"})
+  void closing_a_member_fails_its_lock_waiters_and_hands_over_the_lock_once_the_holder_releases_it(
+      Duration leaveOnClose, String reason) throws Exception {
+    ClusterMember n3 = cluster.start("n3", checks.with(builder -> builder.leaveOnClose(leaveOnClose))).member();
+    Held held = n3.lock("stock").acquire();
     CompletableFuture<Void> closed = held.lost().thenRun(held::close).toCompletableFuture();
     CompletableFuture<Exception> thrown = new CompletableFuture<>();
-    waiting(n1, thrown);
-    n1.close();
+    waiting(n3, thrown);
+    n3.close();
     closed.get();
     assertThat(thrown.get()).isInstanceOf(IllegalStateException.class)
-        .hasMessage("the lock stock cannot be acquired: n1 was closed");
+        .hasMessage("the lock stock cannot be acquired: n3 " + reason);
     n2.lock("stock").acquire().close();
   }
 
   @Test
-  @Tag("realtime")
   void a_lock_holder_that_closes_its_own_member_is_notified_of_the_loss_and_can_still_release_the_lock()
       throws Exception {
-    // Use a shorter lease, because close() waits a third of the lease duration for the lock to be released.
-    ClusterMember member = cluster.start("n3", checks.with(builder -> builder.config(MEDIUM_LEASE))).member();
-    try (Held held = member.lock("stock").acquire()) {
-      member.close();
+    try (Held held = n1.lock("stock").acquire()) {
+      n1.close();
       assertThat(held.isHeld()).isFalse();
       held.lost().toCompletableFuture().get();
     }
