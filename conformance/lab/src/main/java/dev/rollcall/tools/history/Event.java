@@ -230,12 +230,17 @@ public sealed interface Event {
   /** The member has called a worker's {@code close} with this reason. */
   record Closing(Source source, Name name, CloseReason reason, PlacementRecord stored) implements Event {}
 
+  /** A thread calls {@code close} in the work for this name, so the other callers cannot wait for that work. */
+  record ClosesFromWork(Source source, Name name) implements Event {}
+
   /** A change that concerns the whole member rather than one actor or election. */
   enum Fact {
     /** The source is a {@link dev.rollcall.ClusterObserver}, not a member. */
     OBSERVES,
     /** The member is configured to host no actors. */
     HOSTS_NO_ACTORS,
+    /** The member has no membership listener. */
+    HAS_NO_LISTENER,
     /** The member is of the previous release, so a newer guarantee need not hold for it. */
     RUNS_PREVIOUS_RELEASE,
     LEASE_VALID,
@@ -255,8 +260,8 @@ public sealed interface Event {
     /** An operator has asked the member to leave. */
     EVICTED,
     /**
-     * A graceful leave has exceeded the drain timeout. The member gives up its remaining actors and elections locally,
-     * although it could not release them in the store.
+     * A graceful leave may have exceeded the drain timeout. The member then gives up its remaining actors and elections
+     * locally, although it could not release them in the store.
      */
     LEAVE_OVERDUE,
     /** A scenario has granted one of the documented overlaps, which other sources derive from their timeouts. */
@@ -267,7 +272,9 @@ public sealed interface Event {
     ASKED_TO_CLOSE,
     /** Time has passed since a call of {@code close} that a scenario expects to take effect at once. */
     CLOSE_IN_EFFECT,
-    /** The member's {@code close} method has returned. */
+    /** A call of {@code close} that leaves has returned, and no time limit or expiry has ended its wait. */
+    CLOSE_RETURNED_IN_TIME,
+    /** The member's {@code close} method has returned, and no leave goes on in the background. */
     CLOSED
   }
 

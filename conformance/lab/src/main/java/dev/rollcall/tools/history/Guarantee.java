@@ -30,6 +30,11 @@ public enum Guarantee {
   /** After {@code resign()}, the primary's fence fails, and the member does not campaign for one lease. */
   RESIGNATION_ENDS_TERM(Kind.PROMISE),
   /**
+   * A primary's term ends with its lease: {@code primaryLost} follows {@code leaseLost} at once, and no query reports
+   * that term again. If the member renews its lease first, it campaigns for the next term without a pause.
+   */
+  EXPIRY_ENDS_TERM(Kind.PROMISE),
+  /**
    * A silent node is marked as failed no sooner than {@code failureTimeout} after its last heartbeat, and normally
    * within one more poll. A new process of the same node waits only for the lease.
    */
@@ -99,8 +104,9 @@ public enum Guarantee {
   /** A name that a member has acquired either runs there or is released, even after an unknown outcome. */
   NOTHING_LEFT_BEHIND(Kind.PROMISE),
   /**
-   * After {@code close()} has returned, nothing starts, unless a callback or job called it with {@code leaveOnClose}.
-   * Work that had started still gets its stop callback.
+   * After {@code close()} has returned, no worker opens and no term begins, unless a callback, job or stage gave up
+   * waiting after a lease. A lock is granted only while a worker that called it has yet to stop. Work that had started
+   * still gets its stop callback.
    */
   NOTHING_STARTS_AFTER_CLOSE(Kind.PROMISE),
   /** Every lease expiry is reported with {@code leaseLost}, however brief. */
@@ -115,11 +121,16 @@ public enum Guarantee {
   START_TIMEOUT_RELEASES(Kind.PROMISE),
   /** An actor is released when its own callback waits for its {@code deactivate} or {@code move}. */
   SELF_WAIT_RELEASES(Kind.PROMISE),
-  /**
-   * {@code close()} leaves, within the drain timeout plus half a lease, and while the lease is valid. A caller for
-   * which the leave could wait closes without leaving.
-   */
+  /** The leave of {@code close()} takes at most the drain timeout plus half a lease, and ends when the lease does. */
   CLOSE_LEAVES(Kind.PROMISE),
+  /** Within those limits, {@code close()} leaves whichever thread calls it, and a second call joins the leave. */
+  EVERY_CALLER_LEAVES(Kind.PROMISE),
+  /**
+   * A {@code close()} that leaves returns only once all work has stopped and is handed over, except that of the threads
+   * in {@code close()}. A holder keeps its locks until then. A callback, job or stage waits for at most a lease. If a
+   * worker is among the callers, it need not wait for a lock that is granted during the leave.
+   */
+  CLOSE_WAITS_FOR_OTHER_WORK(Kind.PROMISE),
   /** The names of a member that is closed without leaving fail over, even if a callback is still running. */
   CLOSED_MEMBER_FAILS_OVER(Kind.PROMISE),
 

@@ -101,6 +101,10 @@ public final class History {
     return checker.works(source, name);
   }
 
+  synchronized boolean isPrimaryLostDue(Event.Source source) {
+    return checker.listener(source).isPrimaryLostDue();
+  }
+
   synchronized PlacementRecord lastKnown(Name name) {
     return checker.stored(name);
   }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Checks a history against the {@linkplain Guarantee guarantees}: safety after each event, and liveness once the
@@ -43,6 +44,9 @@ public final class HistoryChecker {
   private final Set<Worker> failed = new LinkedHashSet<>();
   private final Set<Event.StartGivenUp> givenUp = new HashSet<>();
   private final Set<Drained> drained = new HashSet<>();
+  /** The epochs that may have been starting when a leave ran over. */
+  private final Set<Drained> overdueStarts = new HashSet<>();
+  private final Set<Event.ClosesFromWork> closers = new HashSet<>();
   private final RequestChecker requests = new RequestChecker(this);
   private final StartChecker starts = new StartChecker(this);
   private final Map<Source, ListenerChecker> listeners = new LinkedHashMap<>();
@@ -65,53 +69,6 @@ public final class HistoryChecker {
     }
   }
 
-  /** The state of one process, derived from the history. Points in time are given as event indexes. */
-  static final class Member {
-    final Map<Name, Long> runs = new HashMap<>();
-    boolean isObserver;
-    boolean hostsActors = true;
-    boolean runsPreviousRelease;
-    boolean hasLease;
-    /**
-     * The index of the latest event at which the lease may have been invalid. Meaningful only while the lease is valid.
-     */
-    int leaselessAt;
-    /** The index of the latest event that showed an expiry, or the end of the process. */
-    int expiredAt;
-    boolean isLossReported;
-    boolean isLossReportDue;
-    /** From a call of {@code leave} until the next call of {@code join}. */
-    boolean hasCalledLeave;
-    /** From a call of {@code leave} until a later join has completed. */
-    boolean isLeaving;
-    boolean isLeaveOverdue;
-    int leaveOverdueAt;
-    int askedToLeaveAt;
-    boolean isOverlapGranted;
-    /** For any election or lock. Never reset, because no event shows when a candidacy has left the store. */
-    boolean wasCandidate;
-    boolean isAskedToClose;
-    boolean isCloseInEffect;
-    boolean isClosed;
-    boolean isKilled;
-
-    boolean hasLeaseSince(int position) {
-      return hasLease && leaselessAt < position;
-    }
-
-    boolean isActive() {
-      return hasLease && !isLeaving && !isAskedToClose && !isClosed;
-    }
-
-    /**
-     * Returns whether a simulated process was killed, but its member has not noticed yet, because its loop is in a
-     * store call. A real process would do nothing in this time, so its callbacks and answers prove nothing.
-     */
-    boolean isDying() {
-      return isKilled && !isClosed;
-    }
-  }
-
   record Worker(Source source, Name name, int number) {}
 
   /** @param placedAt the latest event that showed the work in its place under a valid lease, or its start */
@@ -120,11 +77,6 @@ public final class HistoryChecker {
   public void accept(Event event) {
     position++;
     Member member = member(event.source());
-    if (member.isLeaveOverdue) {
-      // Only the earliest end of the drain is known, because it begins late if the member's thread is waiting for the
-      // store. Work can still start before the actual end.
-      member.leaveOverdueAt = position + 1;
-    }
     starts.accept(event, position);
     if (event instanceof Happened happened) {
       happened(member, happened);
@@ -132,6 +84,8 @@ public final class HistoryChecker {
       drained.add(timeout);
     } else if (event instanceof Event.StartGivenUp start) {
       givenUp.add(start);
+    } else if (event instanceof Event.ClosesFromWork closer) {
+      closers.add(closer);
     } else if (event instanceof Event.WorkerFailed failure) {
       failed.add(new Worker(failure.source(), failure.name(), 0));
     } else if (event instanceof Event.Closing closing) {
@@ -156,6 +110,7 @@ public final class HistoryChecker {
     switch (event.fact()) {
       case OBSERVES -> member.isObserver = true;
       case HOSTS_NO_ACTORS -> member.hostsActors = false;
+      case HAS_NO_LISTENER -> member.hasListener = false;
       case RUNS_PREVIOUS_RELEASE -> member.runsPreviousRelease = true;
       case LEASE_VALID -> {
         member.hasLease = true;
@@ -176,13 +131,15 @@ public final class HistoryChecker {
         member.expiredAt = position;
         member.isKilled |= event.fact() == Fact.LEASE_BROKEN && event.source().isExact();
         // A leaving member gives up its lease deliberately, so it need not report the loss.
-        member.isLossReportDue |= event.fact() == Fact.LEASE_EXPIRED && !member.isLossReported && !member.isLeaving;
+        member.isLossReportDue |=
+            event.fact() == Fact.LEASE_EXPIRED && member.hasListener && !member.isLossReported && !member.isLeaving;
       }
       case LEASE_LOST, LEASE_REGAINED -> {
         boolean isLost = event.fact() == Fact.LEASE_LOST;
         findings.require(member.isLossReported != isLost, Guarantee.LEASE_EVENTS_ALTERNATE,
             () -> "leaseLost and leaseRegained do not alternate: " + event);
         member.isLossReported = isLost;
+        Optional.ofNullable(listeners.get(event.source())).ifPresent(listener -> listener.leaseChanged(isLost));
         member.isLossReportDue = member.isLossReportDue && !isLost;
         if (isLost && !event.source().isExact()) {
           // On real threads, the samples can miss an expiry.
@@ -197,6 +154,7 @@ public final class HistoryChecker {
       case LEAVE_OVERDUE -> {
         member.isLeaveOverdue = true;
         member.leaveOverdueAt = position;
+        placedAt(event.source()).forEach(overdueStarts::add);
       }
       case OVERLAP_GRANTED -> member.isOverlapGranted = true;
       case ASKED_TO_JOIN -> member.hasCalledLeave = false;
@@ -206,6 +164,10 @@ public final class HistoryChecker {
       }
       case ASKED_TO_CLOSE -> member.isAskedToClose = true;
       case CLOSE_IN_EFFECT -> member.isCloseInEffect = true;
+      case CLOSE_RETURNED_IN_TIME -> {
+        member.hasCloseReturned = true;
+        requireOnlyClosersRemain(event.source());
+      }
       case CLOSED -> member.isClosed = true;
     }
     // LEASE_BROKEN does not prove that the lease expired, but a subsequent leaseLost callback does.
@@ -224,6 +186,39 @@ public final class HistoryChecker {
         !worker.source.equals(source) || mayOutlastPlacement(worker, work),
         Guarantee.WORKS_ONLY_WHILE_PLACED,
         () -> source + " has left, but still works for " + worker.name + " in epoch " + work.epoch));
+  }
+
+  private Stream<Drained> placedAt(Source source) {
+    return stored.entrySet().stream().filter(each -> source.hosts(each.getValue()))
+        .map(each -> new Drained(source, each.getKey(), each.getValue().epoch()));
+  }
+
+  /** A stopped actor may stay placed, because it is handed over only if another member accepts it. */
+  private void requireOnlyClosersRemain(Source source) {
+    Stream<Name> unreleased = placedAt(source).map(Drained::name).filter(name -> name.isElection()
+        && !isCloser(source, name) && !works(source, name) && !member(source).isLeaveOverdue
+        && !isStillGranted(source, name));
+    List<Name> remaining = Stream.concat(workBesidesClosers(source), unreleased).distinct().toList();
+    findings.require(remaining.isEmpty(), Guarantee.CLOSE_WAITS_FOR_OTHER_WORK,
+        () -> source + "'s close() returns before it has stopped and released " + remaining);
+  }
+
+  /** Returns the names of the work for which a caller of {@code close} must wait. */
+  private Stream<Name> workBesidesClosers(Source source) {
+    return works.keySet().stream().filter(worker -> worker.source.equals(source) && !isCloser(source, worker.name)
+        && !isAbandoned(worker, works.get(worker))
+        && !(isStillGranted(source, worker.name) && works.get(worker).since > member(source).askedToLeaveAt))
+        .map(Worker::name);
+  }
+
+  /** A member grants locks until its workers have stopped, so one that is in {@code close} prolongs that time. */
+  boolean isStillGranted(Source source, Name name) {
+    return name.isLock()
+        && closers.stream().anyMatch(each -> each.source().equals(source) && !each.name().isElection());
+  }
+
+  private boolean isCloser(Source source, Name name) {
+    return closers.contains(new Event.ClosesFromWork(source, name));
   }
 
   private void seen(Member member, Seen seen) {
@@ -273,18 +268,39 @@ public final class HistoryChecker {
             + ", but it is " + Event.describe(placement));
   }
 
-  /**
-   * Returns whether the application is allowed to keep running after its placement has ended. That requires a lease
-   * expiry, a kill, a drain timeout or a timed-out start callback.
-   */
+  /** Returns whether the application is allowed to keep running after its placement has ended. */
   private boolean mayOutlastPlacement(Worker worker, Work work) {
+    // A holder that is in close() gives up its lock once the other work has stopped.
+    return isAbandoned(worker, work) || (worker.name.isLock() && isCloser(worker.source, worker.name)
+        && workBesidesClosers(worker.source).findAny().isEmpty());
+  }
+
+  /** Returns whether a lease expiry, a kill, a drain timeout or a timed-out start ends the wait for the work. */
+  private boolean isAbandoned(Worker worker, Work work) {
     Member member = member(worker.source);
     boolean hasExpired = worker.source.isExact() ? member.expiredAt > work.placedAt : !member.hasLeaseSince(work.since);
     return hasExpired || member.isKilled || hasTimedOut(worker.source, worker.name, work.epoch, work.since);
   }
 
   private boolean hasTimedOut(Source source, Name name, long epoch, int since) {
-    return member(source).leaveOverdueAt > since || isOverdue(source, name, epoch) || isGivenUp(source, name, epoch);
+    return member(source).leaveOverdueAt > since || overdueStarts.contains(new Drained(source, name, epoch))
+        || isOverdue(source, name, epoch) || isGivenUp(source, name, epoch);
+  }
+
+  /**
+   * Returns whether a start that follows an overdue leave may precede its actual end. Only the earliest end is known,
+   * because a drain begins late if the member's thread is waiting for the store.
+   */
+  private boolean mayPrecedeOverrun(Event.Callback start) {
+    Source source = start.source();
+    Member member = member(source);
+    boolean isStillDraining = works.entrySet().stream().anyMatch(each -> each.getKey().source.equals(source)
+        && each.getValue().since < member.leaveOverdueAt
+        && source.hosts(stored(each.getKey().name), each.getValue().epoch));
+    // On real threads, a start can be decided long before it begins, in an epoch that no sample has seen.
+    boolean wasDecided = !source.isExact()
+        && (!source.hosts(start.stored(), start.epoch()) || (member.hasCalledLeave && !start.name().isElection()));
+    return member.isLeaveOverdue && (isStillDraining || wasDecided);
   }
 
   /** Returns whether the member may have dropped the name without an orderly stop and release. */
@@ -320,6 +336,9 @@ public final class HistoryChecker {
   private void callback(Event.Callback event) {
     if (event.stage() == Stage.STARTS) {
       requireEarlierWorkEnded(event);
+      if (mayPrecedeOverrun(event)) {
+        overdueStarts.add(new Drained(event.source(), event.name(), event.epoch()));
+      }
     }
     Worker worker = new Worker(event.source(), event.name(), event.worker());
     Work work = works.get(worker);

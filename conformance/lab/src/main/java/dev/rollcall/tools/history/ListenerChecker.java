@@ -2,6 +2,7 @@ package dev.rollcall.tools.history;
 
 import static dev.rollcall.tools.history.Guarantee.CHANGES_ARE_DELIVERED_ONCE;
 import static dev.rollcall.tools.history.Guarantee.CHANGE_MATCHES_THE_STORE;
+import static dev.rollcall.tools.history.Guarantee.EXPIRY_ENDS_TERM;
 import static dev.rollcall.tools.history.Guarantee.OBSERVER_GETS_EACH_CHANGE;
 import static dev.rollcall.tools.history.Guarantee.PRIMARY_EVENTS_ALTERNATE;
 import static dev.rollcall.tools.history.Guarantee.SUSPICION_IS_REPORTED;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 final class ListenerChecker {
   private final HistoryChecker history;
   private final Source source;
-  private final HistoryChecker.Member member;
+  private final Member member;
   /** The incarnations of the members, as an application would track them from {@code changed}. */
   private final Map<NodeId, Long> tracked = new HashMap<>();
   /** The view of the latest {@code viewChanged}, until the node itself departs. */
@@ -40,6 +41,8 @@ final class ListenerChecker {
   private long departedIncarnation;
   private long newestView;
   private long newestTerm;
+  /** The latest term of this member that has ended with its lease, or 0. */
+  private long expiredTerm;
   private boolean hasMissed;
 
   ListenerChecker(HistoryChecker history, Source source) {
@@ -48,7 +51,28 @@ final class ListenerChecker {
     this.member = history.member(source);
   }
 
+  void leaseChanged(boolean isLost) {
+    history.findings.require(!isPrimaryLostDue(), EXPIRY_ENDS_TERM,
+        () -> this + " receives a further lease event, but no primaryLost for its expired term " + expiredTerm);
+    if (isLost && !member.runsPreviousRelease) {
+      expiredTerm = primary.filter(this::isOwn).map(PrimaryInfo::term).orElse(expiredTerm);
+    }
+  }
+
+  /** A member is notified of its first term before its own join, so its incarnation may be unknown. */
+  private boolean isOwn(PrimaryInfo holder) {
+    return holder.node().equals(source.node())
+        && tracked.getOrDefault(source.node(), holder.incarnation()) == holder.incarnation();
+  }
+
+  boolean isPrimaryLostDue() {
+    return primary.isPresent() && primary.get().term() == expiredTerm && isOwn(primary.get());
+  }
+
   void accept(Notification event) {
+    // On real threads, the member's thread can queue an event between the two that the timer thread queues.
+    require(!isPrimaryLostDue() || event instanceof Notification.PrimaryLost || !source.isExact(), EXPIRY_ENDS_TERM,
+        event, "between leaseLost and primaryLost");
     if (event instanceof Notification.ViewChanged changed) {
       viewChanged(changed);
     } else if (event instanceof Notification.Changed changed) {
@@ -60,6 +84,7 @@ final class ListenerChecker {
       require(elected.primary().term() >= newestTerm, PRIMARY_EVENTS_ALTERNATE, event, "after a later term");
       primary = Optional.of(elected.primary());
       newestTerm = elected.primary().term();
+      require(!isPrimaryLostDue(), EXPIRY_ENDS_TERM, event, "although that term has expired");
     } else if (event instanceof Notification.PrimaryLost lost) {
       require(primary.equals(Optional.of(lost.former())), PRIMARY_EVENTS_ALTERNATE, event, "without its election");
       primary = Optional.empty();
@@ -148,6 +173,8 @@ final class ListenerChecker {
 
   /** Checks that the listener has caught up with the store. */
   void atRest(Optional<PrimaryInfo> storedPrimary, Findings findings) {
+    findings.require(!isPrimaryLostDue(), EXPIRY_ENDS_TERM,
+        () -> this + " has received leaseLost, but no primaryLost for its term " + expiredTerm);
     boolean isOwedEvents =
         (member.isObserver || member.hasLease) && !member.isAskedToClose && !member.isClosed && !hasMissed;
     MembershipView stored = history.views.latest();

@@ -130,7 +130,7 @@ public final class LockHistory {
    */
   private void atRest(HistoryChecker checker, Findings findings) {
     for (Request request : open) {
-      HistoryChecker.Member member = checker.member(request.application.source());
+      Member member = checker.member(request.application.source());
       findings.require(!member.isActive() && !member.isClosed, Guarantee.FUTURES_COMPLETE,
           () -> request + " has not ended");
     }
@@ -231,6 +231,11 @@ public final class LockHistory {
     /** Returns whether the lock is open but not held, and {@code lost()} has not completed. */
     public boolean isLostSilently() {
       return isGranted() && open().contains(this) && !held.isHeld() && !held.lost().toCompletableFuture().isDone();
+    }
+
+    /** Records that the holder's thread is about to close the member. */
+    public void closesMember() {
+      history.record(new Event.ClosesFromWork(application.source(), name));
     }
 
     /** Closes the lock if it was granted, and otherwise cancels the request. Idempotent. */

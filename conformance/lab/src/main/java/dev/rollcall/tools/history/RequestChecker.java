@@ -10,7 +10,6 @@ import dev.rollcall.tools.history.Event.Outcome;
 import dev.rollcall.tools.history.Event.Source;
 import dev.rollcall.tools.history.Event.Stage;
 import dev.rollcall.tools.history.HistoryChecker.Findings;
-import dev.rollcall.tools.history.HistoryChecker.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,7 +2,6 @@ package dev.rollcall.tools.history;
 
 import dev.rollcall.tools.history.Event.Source;
 import dev.rollcall.tools.history.HistoryChecker.Findings;
-import dev.rollcall.tools.history.HistoryChecker.Member;
 import dev.rollcall.tools.history.HistoryChecker.Worker;
 import java.util.HashMap;
 import java.util.Map;
@@ -58,7 +57,9 @@ final class StartChecker {
     Member member = history.member(start.source());
     // Elections close at once, but actors only after the resignations, which need the store.
     boolean closesAtOnce = start.name().isElection() || !member.wasCandidate;
-    findings.require(!member.isClosed && !(isPrompt(start.source()) && member.isCloseInEffect && closesAtOnce),
+    boolean isOver =
+        member.isClosed || (member.hasCloseReturned && !history.isStillGranted(start.source(), start.name()));
+    findings.require(!isOver && !(isPrompt(start.source()) && member.isCloseInEffect && closesAtOnce),
         Guarantee.NOTHING_STARTS_AFTER_CLOSE, () -> start + " after close()");
     findings.require(!start.source().isExact() || start.name().isElection() || !member.hasCalledLeave,
         Guarantee.NOTHING_OPENS_AFTER_LEAVE, () -> start + " after leave()");

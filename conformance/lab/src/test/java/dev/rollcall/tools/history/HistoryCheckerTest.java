@@ -11,6 +11,7 @@ import static dev.rollcall.tools.history.Guarantee.WORKS_ONLY_WHILE_PLACED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorWorker.CloseReason;
+import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.history.Event.Drained;
 import dev.rollcall.tools.history.Event.Fact;
 import dev.rollcall.tools.history.Event.Method;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests each rule for leases, placements and callbacks, and each exception to a rule. */
 class HistoryCheckerTest extends HistoryFixture {
@@ -57,6 +59,86 @@ class HistoryCheckerTest extends HistoryFixture {
     happens(Fact.ASKED_TO_LEAVE, Fact.LEAVE_OVERDUE, Fact.LEASE_RETURNED);
     start(N2);
     violatesAtOnce();
+  }
+
+  @Test
+  void an_overdue_leave_excuses_work_that_was_starting() {
+    name = Name.election("e");
+    placeAt(N1);
+    see(N1, 1);
+    happens(Fact.ASKED_TO_LEAVE, Fact.LEAVE_OVERDUE);
+    callbacks(N1, 1, Stage.STARTS, Stage.STARTED);
+    vacate();
+    violatesAtOnce();
+  }
+
+  @Test
+  void an_overdue_leave_does_not_excuse_a_later_overlap() {
+    start(N1);
+    happens(Fact.ASKED_TO_LEAVE, Fact.LEAVE_OVERDUE, Fact.ASKED_TO_JOIN);
+    vacate();
+    stop();
+    violatesAtOnce();
+
+    start(N1);
+    vacate();
+    violatesAtOnce(WORKS_ONLY_WHILE_PLACED);
+  }
+
+  @Test
+  void a_drain_that_began_late_also_excuses_a_lock_that_it_granted_before_it_ran_over() {
+    start(N1);
+    happens(Fact.ASKED_TO_LEAVE, Fact.LEAVE_OVERDUE);
+    use(Name.lock("l"));
+    start(N1);
+    vacate();
+    violatesAtOnce();
+  }
+
+  private void use(Name other) {
+    name = other;
+    stored = PlacementRecord.NONE;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void close_may_return_before_work_has_stopped_only_if_that_work_has_called_it(boolean isCaller) {
+    start(N1);
+    if (isCaller) {
+      checker.accept(new Event.ClosesFromWork(N1, name));
+    }
+    happens(Fact.ASKED_TO_CLOSE, Fact.CLOSE_RETURNED_IN_TIME);
+    assertThat(checker.violations().containsKey(Guarantee.CLOSE_WAITS_FOR_OTHER_WORK)).isEqualTo(!isCaller);
+  }
+
+  @Test
+  void close_may_not_return_before_a_stopped_election_is_released() {
+    lead();
+    stop();
+    happens(Fact.ASKED_TO_CLOSE, Fact.CLOSE_RETURNED_IN_TIME);
+    violatesAtOnce(Guarantee.CLOSE_WAITS_FOR_OTHER_WORK);
+  }
+
+  @Test
+  void nothing_may_start_while_the_leave_of_close_goes_on_in_the_background() {
+    happens(Fact.ASKED_TO_CLOSE, Fact.CLOSE_RETURNED_IN_TIME);
+    use(Name.lock("l"));
+    start(N1);
+    violatesAtOnce(NOTHING_STARTS_AFTER_CLOSE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_holder_in_close_gives_up_its_lock_only_after_the_other_work_has_stopped(boolean hasStopped) {
+    start(N1);
+    if (hasStopped) {
+      stop();
+    }
+    use(Name.lock("l"));
+    start(N1);
+    checker.accept(new Event.ClosesFromWork(N1, name));
+    vacate();
+    assertThat(checker.violations().containsKey(WORKS_ONLY_WHILE_PLACED)).isEqualTo(!hasStopped);
   }
 
   @Test

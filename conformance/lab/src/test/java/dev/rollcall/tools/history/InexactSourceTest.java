@@ -48,14 +48,14 @@ class InexactSourceTest extends HistoryFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, false, false", "false, true, true", "true, false, false", "true, true, true"})
-  void an_overdue_leave_excuses_later_work_only_until_the_next_join(
-      boolean isExact, boolean hasJoined, boolean isViolation) {
+  @CsvSource({"false, false, false", "false, true, true", "true, false, true", "true, true, true"})
+  void only_on_real_threads_may_an_actor_have_been_starting_unseen_when_a_leave_ran_over(
+      boolean isExact, boolean hasCalledJoin, boolean isViolation) {
     Source source = member(isExact);
     checker.accept(new Event.Happened(source, Fact.ASKED_TO_LEAVE));
     checker.accept(new Event.Happened(source, Fact.LEAVE_OVERDUE));
-    if (hasJoined) {
-      checker.accept(new Event.Happened(source, Fact.JOINED));
+    if (hasCalledJoin) {
+      checker.accept(new Event.Happened(source, Fact.ASKED_TO_JOIN));
     }
 
     start(source);

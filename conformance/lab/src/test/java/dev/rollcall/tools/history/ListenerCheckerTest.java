@@ -2,6 +2,7 @@ package dev.rollcall.tools.history;
 
 import static dev.rollcall.tools.history.Guarantee.CHANGES_ARE_DELIVERED_ONCE;
 import static dev.rollcall.tools.history.Guarantee.CHANGE_MATCHES_THE_STORE;
+import static dev.rollcall.tools.history.Guarantee.EXPIRY_ENDS_TERM;
 import static dev.rollcall.tools.history.Guarantee.LEASE_EVENTS_ALTERNATE;
 import static dev.rollcall.tools.history.Guarantee.PRIMARY_EVENTS_ALTERNATE;
 import static dev.rollcall.tools.history.Guarantee.SUSPICION_IS_REPORTED;
@@ -133,6 +134,46 @@ class ListenerCheckerTest extends HistoryFixture {
     receives(LEFT);
     happens(Event.Fact.LEASE_LOST);
     violatesAtOnce(LEASE_EVENTS_ALTERNATE);
+  }
+
+  @Test
+  void only_primary_lost_may_follow_the_lease_lost_of_a_primary() {
+    expireAsPrimary();
+    receives(NEXT_VIEW);
+    violatesAtOnce(EXPIRY_ENDS_TERM);
+  }
+
+  @Test
+  void a_primary_may_not_regain_its_lease_in_the_same_term() {
+    expireAsPrimary();
+    happens(Event.Fact.LEASE_REGAINED);
+    violatesAtOnce(EXPIRY_ENDS_TERM);
+  }
+
+  @Test
+  void an_expired_term_may_not_be_announced_again() {
+    PrimaryInfo own = expireAsPrimary();
+    receives(new PrimaryLost(own));
+    happens(Event.Fact.LEASE_REGAINED);
+    violatesAtOnce();
+
+    receives(new PrimaryElected(own));
+    violatesAtOnce(EXPIRY_ENDS_TERM);
+  }
+
+  @Test
+  void the_term_of_the_previous_release_may_outlast_an_expiry() {
+    happens(Event.Fact.RUNS_PREVIOUS_RELEASE);
+    expireAsPrimary();
+    happens(Event.Fact.LEASE_REGAINED);
+    violatesAtOnce();
+  }
+
+  private PrimaryInfo expireAsPrimary() {
+    PrimaryInfo own = new PrimaryInfo(N1.node(), OWN_JOIN.incarnation(), OWN_JOIN.incarnation(), Instant.EPOCH);
+    receives(new PrimaryElected(own));
+    happens(Event.Fact.LEASE_LOST);
+    return own;
   }
 
   @Test

@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -57,6 +59,7 @@ public final class Fleet {
   private final FleetElections elections = new FleetElections(this);
   private final List<Runnable> afterEachRun = new ArrayList<>();
   private final Map<InjectedFault, Long> injectedFaults = new EnumMap<>(InjectedFault.class);
+  private final Set<BuilderOption> defaults = EnumSet.noneOf(BuilderOption.class);
   private BiConsumer<FleetMember, String> afterEachStep = (member, action) -> {};
   private BiConsumer<FleetMember, FaultyStore.Change> afterEachCommit = (member, change) -> {};
   private Runnable afterEachWork = () -> {};
@@ -68,7 +71,7 @@ public final class Fleet {
   private Optional<RetryCheck> retries = Optional.empty();
   private Latency latency = Latency.NONE;
   private boolean hostsActorsEverywhere;
-  private boolean keepsDefaultClose;
+  private boolean observesSteps;
   private boolean tracksWatches;
 
   /** Returns an empty embedded store. Its clock is frozen, so transactions never expire. */
@@ -210,13 +213,14 @@ public final class Fleet {
     return hostsActorsEverywhere;
   }
 
-  /** Lets processes started from now on leave when they are closed. Otherwise they close without leaving. */
-  public void keepDefaultClose() {
-    keepsDefaultClose = true;
+  /** Lets processes started from now on leave the option at its default. */
+  public void keepDefault(BuilderOption option) {
+    defaults.add(option);
   }
 
-  boolean keepsDefaultClose() {
-    return keepsDefaultClose;
+  boolean keepsDefault(BuilderOption option) {
+    boolean needsMetrics = observesSteps || metrics != MemberMetrics.NONE;
+    return defaults.contains(option) && !(option == BuilderOption.METRICS && needsMetrics);
   }
 
   public Optional<FleetApplications> applications() {
@@ -386,6 +390,7 @@ public final class Fleet {
 
   /** Registers a callback that runs after each protocol step. It receives the member and the step's name. */
   public void afterEachStep(BiConsumer<FleetMember, String> action) {
+    observesSteps = true;
     afterEachStep = afterEachStep.andThen(action);
   }
 

@@ -36,10 +36,7 @@ import java.util.regex.Pattern;
  * callbacks, and records the history that the applications observe. Not thread-safe.
  */
 public final class FleetApplications {
-  /**
-   * Use few actors, elections and locks, so that random API calls contend. {@link FleetElections} uses different
-   * elections.
-   */
+  /** Few actors, elections and locks, so that random API calls contend. {@link FleetElections} has other elections. */
   private static final List<Name> ACTORS = List.of(Name.actor("actor1"), Name.actor("actor2"));
   private static final List<Name> ELECTIONS = List.of(Name.election("service1"), Name.election("service2"));
   private static final List<Method> ON_ACTORS = List.of(Method.ACTIVATE, Method.ACTIVATE, Method.DEACTIVATE,
@@ -147,8 +144,12 @@ public final class FleetApplications {
 
   /** Creates the application of a new process. */
   Application start(FleetMember member, SimulatedProcess process) {
-    return new Application(history, member.node(), true,
-        (application, name, isStart) -> inCallback(process, name, isStart && !name.isElection()));
+    return new Application(history, member.node(), true, (application, name, isStart) -> {
+      process.closeCallers().inCallback(name, isStart);
+      if (!process.closeCallers().hasOwnThread(name)) {
+        inCallback(process, name, isStart && !name.isElection());
+      }
+    });
   }
 
   /** Starts a fault that delays the callbacks of the node: SLOW_CALLBACKS, HANG_STARTS or HANG_DRAINS. */
@@ -275,7 +276,8 @@ public final class FleetApplications {
     }
   }
 
-  private void request(SimulatedProcess process, Method method, Name name, NodeId target) {
+  private void request(SimulatedProcess process, Method drawn, Name name, NodeId target) {
+    Method method = drawn == Method.ACTIVATE && process.activatesWithoutFactory() ? Method.PLACE : drawn;
     announce(process, "calls " + apiName(method) + "(" + name + (method == Method.MOVE ? ", " + target : "") + ")");
     process.application().call(method, name, target);
   }

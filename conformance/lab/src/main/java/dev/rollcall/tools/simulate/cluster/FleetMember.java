@@ -50,6 +50,10 @@ public final class FleetMember {
     return node;
   }
 
+  Fleet fleet() {
+    return fleet;
+  }
+
   /** Starts a process for this node and asks it to join. */
   public CompletableFuture<MembershipView> start() {
     return launch(builder -> {}).join();

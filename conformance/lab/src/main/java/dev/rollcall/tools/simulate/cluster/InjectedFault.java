@@ -20,5 +20,6 @@ public enum InjectedFault {
   REENTER_CALLBACKS,
   HANG_STARTS,
   HANG_DRAINS,
-  FAIL_WORKERS
+  FAIL_WORKERS,
+  CLOSE_FROM
 }

@@ -4,7 +4,9 @@ import dev.rollcall.runtime.dispatch.TaskQueue;
 import dev.rollcall.runtime.loop.ThreadScheduler;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -25,6 +27,7 @@ public final class SimulatedThreads implements ThreadScheduler {
   private final VirtualTime time;
   private final MachineClock clock;
   private final Map<Thread, Semaphore> parked = new HashMap<>();
+  private final Set<Thread> applicationThreads = new HashSet<>();
 
   SimulatedThreads(SimulatedProcess process, VirtualTime time, MachineClock clock) {
     this.process = process;
@@ -40,7 +43,14 @@ public final class SimulatedThreads implements ThreadScheduler {
 
   /** Starts a thread of the application. An exception in it ends the simulation. */
   public Thread start(String name, Runnable work) {
-    return start(task -> new Thread(task, name), work);
+    Thread thread = start(task -> new Thread(task, name), work);
+    applicationThreads.add(thread);
+    return thread;
+  }
+
+  /** Returns whether the application has started the calling thread, so that it runs no task of the member. */
+  boolean isApplicationThread() {
+    return applicationThreads.contains(Thread.currentThread());
   }
 
   @Override

@@ -1,16 +1,18 @@
 package dev.rollcall.tools.simulate.scenario;
 
 import static dev.rollcall.tools.history.Guarantee.CLOSE_LEAVES;
+import static dev.rollcall.tools.history.Guarantee.CLOSE_WAITS_FOR_OTHER_WORK;
+import static dev.rollcall.tools.history.Guarantee.EVERY_CALLER_LEAVES;
 import static dev.rollcall.tools.history.Guarantee.NOTHING_STARTS_AFTER_CLOSE;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.JOB;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.LEADER;
+import static dev.rollcall.tools.simulate.scenario.WorkKind.LOCK;
 import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
-import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER_ON_EXECUTOR;
 
-import dev.rollcall.ClusterLock;
-import dev.rollcall.NodeState;
+import dev.rollcall.ActorId;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.tools.simulate.cluster.BuilderOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -81,33 +83,121 @@ final class CloseScenarios extends ClusterScript {
     expect(not(n1.isInView()));
   }
 
-  @Checks({CLOSE_LEAVES, NOTHING_STARTS_AFTER_CLOSE})
-  void a_callback_or_job_closes_without_leaving() {
-    ScriptedMember n1 = closing(oneOf(WORKER, WORKER_ON_EXECUTOR, LEADER, JOB));
-    n1.on("start x", () -> closeAndReturn(n1));
+  @Checks({EVERY_CALLER_LEAVES, CLOSE_WAITS_FOR_OTHER_WORK, NOTHING_STARTS_AFTER_CLOSE})
+  void every_caller_waits_for_the_other_work_and_leaves() {
+    ScriptedMember n1 = closing(WORKER);
+    ScriptedMember n2 = member(WORKER);
+    WorkKind other = oneOf(WORKER, JOB);
+    n1.take(other, "other");
+    n2.request(other, "other");
+    n1.block("stop other");
 
-    n1.request("x");
+    closeFromAnyCaller(n1);
+    await(n1.saw("stop other"));
+    keep(not(n1.saw("close() returns")), SOON);
+    n1.unblock("stop other");
+
     await(n1.saw("close() returns"));
-    expectClosedWithoutLeaving(n1);
+    expect(not(n1.owns("other")));
+    n1.request(LEADER, "late");
+    await(not(n1.isInView()).and(n2.works("other")));
   }
 
-  @Checks({CLOSE_LEAVES, NOTHING_STARTS_AFTER_CLOSE})
-  void the_holder_of_a_lock_closes_without_leaving() {
+  private void closeFromAnyCaller(ScriptedMember member) {
+    Runnable close = () -> closeAndReturn(member);
+    either(() -> member.threads().start("close()", close),
+        () -> {
+          member.on("primaryLost n1", close::run);
+          member.resign();
+        },
+        () -> member.call("locate(), then close()", api -> api.actors().locate(ActorId.of("x")).thenRun(close)),
+        () -> closeInStart(member, WORKER), () -> closeInStop(member, WORKER),
+        () -> closeInStart(member, LEADER), () -> closeInStop(member, LEADER),
+        () -> closeInStart(member, JOB), () -> closeInStart(member, LOCK));
+  }
+
+  private static void closeInStart(ScriptedMember member, WorkKind kind) {
+    member.on("start x", () -> closeAndReturn(member));
+    member.request(kind, "x");
+  }
+
+  private static void closeInStop(ScriptedMember member, WorkKind kind) {
+    member.take(kind, "x");
+    member.on("stop x", () -> closeAndReturn(member));
+    member.release("x");
+  }
+
+  @Checks({EVERY_CALLER_LEAVES, CLOSE_WAITS_FOR_OTHER_WORK})
+  void a_second_close_joins_the_leave() {
     ScriptedMember n1 = closing(WORKER);
-    ClusterLock lock = n1.api().lock("y");
-    Consumer<ClusterLock.Held> closeUnderLock = held -> {
+    n1.take("other");
+    n1.take(oneOf(WORKER, LEADER, JOB, LOCK), "x");
+    n1.block("stop other");
+    n1.on("stop x", () -> closeAndReturn(n1));
+
+    Call<?> first = n1.close();
+    keep(not(first.isDone()).and(not(n1.saw("close() returns"))), SOON);
+    n1.unblock("stop other");
+
+    await(first.succeeds().and(n1.saw("close() returns")).and(not(n1.isInView())));
+  }
+
+  @Checks(CLOSE_WAITS_FOR_OTHER_WORK)
+  void a_holder_keeps_its_lock_until_the_other_work_has_stopped() {
+    ScriptedMember n1 = closing(WORKER);
+    n1.take("other");
+    n1.block("stop other");
+
+    closeInStart(n1, LOCK);
+    await(n1.saw("stop other"));
+    keep(n1.owns("x").and(not(n1.saw("close() returns"))), LEASE.plus(SOON));
+    n1.unblock("stop other");
+
+    await(n1.saw("close() returns"));
+    expect(not(n1.isInView()));
+  }
+
+  @Checks({EVERY_CALLER_LEAVES, CLOSE_WAITS_FOR_OTHER_WORK})
+  void a_callback_or_job_waits_for_a_lease_and_the_leave_follows() {
+    ScriptedMember n1 = closing(WORKER);
+    n1.take("other");
+    n1.block("stop other");
+
+    closeInStart(n1, oneOf(WORKER, LEADER, JOB));
+    await(n1.saw("start x"));
+    awaitAt(n1.saw("close() returns"), now().plus(LEASE).minus(AT_ONCE), MOMENT);
+    keep(n1.isInView(), SOON);
+    n1.unblock("stop other");
+
+    await(not(n1.isInView()));
+  }
+
+  @Checks(CLOSE_WAITS_FOR_OTHER_WORK)
+  void a_callback_or_job_returns_after_the_resignation_and_the_drain_hook() {
+    CompletableFuture<Void> drained = new CompletableFuture<>();
+    ScriptedMember n1 = closing(WORKER, builder -> builder.drain(() -> drained));
+
+    closeInStart(n1, oneOf(WORKER, LEADER, JOB));
+    await(n1.saw("primaryLost n1"));
+    keep(not(n1.saw("close() returns")).and(not(n1.isPrimary())), LEASE.minus(SOON));
+    drained.complete(null);
+
+    await(n1.saw("close() returns"), MOMENT);
+    await(not(n1.isInView()));
+  }
+
+  /** The member cannot know that this stage holds the lock for which it waits. */
+  @Checks(EVERY_CALLER_LEAVES)
+  void a_stage_with_an_asynchronous_lock_waits_for_a_lease_and_leaves() {
+    ScriptedMember n1 = closing(WORKER);
+
+    n1.call("acquireAsync(), then close()", api -> api.lock("y").acquireAsync().thenAccept(held -> {
       try (held) {
         closeAndReturn(n1);
       }
-    };
+    }));
 
-    either(() -> n1.call("acquireAsync(), then close()", api -> lock.acquireAsync().thenAccept(closeUnderLock)),
-        () -> n1.onThread("acquire(), then close()", () -> {
-          closeUnderLock.accept(lock.acquire());
-          return null;
-        }));
-    await(n1.saw("close() returns"), LEASE);
-    expectClosedWithoutLeaving(n1);
+    await(n1.saw("close() returns").and(not(n1.isInView())), LEASE.plus(SOON));
   }
 
   @Checks(CLOSE_LEAVES)
@@ -127,17 +217,12 @@ final class CloseScenarios extends ClusterScript {
   }
 
   private ScriptedMember closing(WorkKind kind, Consumer<MemberBuilder> options) {
-    run().fleet().keepDefaultClose();
+    run().fleet().keepDefault(BuilderOption.LEAVE_ON_CLOSE);
     return member(kind, options);
   }
 
   private static void closeAndReturn(ScriptedMember member) {
     member.closeHere();
     member.callback("close() returns");
-  }
-
-  private void expectClosedWithoutLeaving(ScriptedMember member) {
-    member.request("late");
-    keep(member.isStoredAs(NodeState.ACTIVE).and(not(member.saw("start late"))), SOON);
   }
 }

@@ -6,6 +6,7 @@ import static dev.rollcall.NodeState.JOINING;
 import static dev.rollcall.NodeState.LEAVING;
 import static dev.rollcall.NodeState.LEFT;
 import static dev.rollcall.tools.history.Guarantee.ACTORS_FAIL_OVER;
+import static dev.rollcall.tools.history.Guarantee.EXPIRY_ENDS_TERM;
 import static dev.rollcall.tools.history.Guarantee.FAILURES_ARE_DETECTED_IN_TIME;
 import static dev.rollcall.tools.history.Guarantee.MEMBERSHIP_CONSISTENCY;
 import static dev.rollcall.tools.history.Guarantee.MEMBERS_ARE_DETERMINISTIC;
@@ -22,6 +23,7 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * What membership promises, shown on production members in virtual time. NoSplitBrain, MembershipConsistency and
@@ -45,6 +47,24 @@ final class MembershipScenarios extends ClusterScript {
     awaitAt(primaryAmong(others), lastHeartbeat.plus(LEASE), FAILOVER.minus(LEASE));
     n1.heal();
     keep(primaryAmong(others).and(not(n1.isPrimary())).and(not(passes(fence))), LEASE);
+  }
+
+  @Checks(EXPIRY_ENDS_TERM)
+  void the_term_of_a_primary_ends_with_its_lease() {
+    List<ScriptedMember> all = members(oneOf(1, 3));
+    ScriptedMember n1 = all.get(0);
+    Fence fence = n1.api().fence().orElseThrow();
+    Consumer<ScriptedMember> outage = oneOf(ScriptedMember::stallStore, ScriptedMember::cut, ScriptedMember::pause);
+
+    all.forEach(outage);
+    await(not(n1.hasLease()), LEASE);
+    pass(MOMENT);
+
+    all.forEach(ScriptedMember::heal);
+    // The rules check how soon primaryLost follows, and that no query reports the term again.
+    await(n1.hasLease().and(n1.saw("leaseLost", "primaryLost n1")), LEASE.plus(SOON));
+    // Less than the pause after resign(), which would leave a lone member without a primary.
+    await(primaryAmong(all).and(not(passes(fence))), all.size() == 1 ? MOMENT : RECOVERY);
   }
 
   /** A member that misses two changes keeps its old view under the old number, and then catches up. */

@@ -52,7 +52,7 @@ public final class GuidedSource {
     }
     return ScheduleGenerator.withLatency(
         new Schedule(seed, parent.nodes(), parent.config(), parent.probes(), parent.lasts(), entries)
-            .withoutHiddenSuspensions());
+            .withDefaults(ScheduleGenerator.defaults(seed)).withoutHiddenSuspensions());
   }
 
   /** Tournament selection: draws three schedules, and returns the one that reached the most new states. */

@@ -8,6 +8,7 @@ import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.text.Durations;
 import dev.rollcall.tools.simulate.cluster.ActionRequest;
+import dev.rollcall.tools.simulate.cluster.BuilderOption;
 import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
 import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import java.time.Duration;
@@ -54,9 +55,15 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
    * How the applications configure their members.
    *
    * @param allHostActors if false, one in ten simulated applications hosts no actors
+   * @param defaults the options that the members leave at their defaults
    */
-  public record Members(Duration forgetAfter, boolean allHostActors) {
-    static final Members DEFAULT = new Members(MemberSettings.of(MembershipConfig.DEFAULT).forgetAfter(), false);
+  public record Members(Duration forgetAfter, boolean allHostActors, List<BuilderOption> defaults) {
+    static final Members DEFAULT =
+        new Members(MemberSettings.of(MembershipConfig.DEFAULT).forgetAfter(), false, List.of());
+
+    public Members {
+      defaults = List.copyOf(defaults);
+    }
   }
 
   /**
@@ -131,6 +138,11 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
 
   public Schedule withLinks(List<Latency> others) {
     return new Schedule(seed, nodes, config, probes, lasts, entries, others, members);
+  }
+
+  Schedule withDefaults(List<BuilderOption> defaults) {
+    return new Schedule(seed, nodes, config, probes, lasts, entries, links,
+        new Members(members.forgetAfter, members.allHostActors, defaults));
   }
 
   /** Returns the time that the slowest link takes to get a read version. */

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.simulate.cluster.BuilderOption;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
 import dev.rollcall.tools.simulate.schedule.ScheduledAction.Argument;
 import java.time.DateTimeException;
@@ -30,8 +31,9 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>{@link Schedule} explains these fields. An entry without {@code nodes} applies to all nodes. The optional fields
- * are {@code lease}, {@code failureTimeout}, {@code forgetAfter}, {@code allHostActors} and {@code links}. Each link
- * has a {@code roundTrip}, and in {@code readVersion} the additional delay for getting a read version.
+ * are {@code lease}, {@code failureTimeout}, {@code forgetAfter}, {@code allHostActors}, {@code defaults} and
+ * {@code links}. Each link has a {@code roundTrip}, and in {@code readVersion} the additional delay for getting a read
+ * version.
  */
 public final class ScheduleFile {
   private static final JsonMapper JSON =
@@ -60,10 +62,11 @@ public final class ScheduleFile {
       schedule.links().forEach(link -> head.withArray("links").addObject()
           .put("roundTrip", link.roundTrip().toString()).put("readVersion", link.readVersion().toString()));
     }
-    if (!schedule.members().equals(Schedule.Members.DEFAULT)) {
+    if (!schedule.withDefaults(List.of()).members().equals(Schedule.Members.DEFAULT)) {
       head.put("forgetAfter", schedule.members().forgetAfter().toString())
           .put("allHostActors", schedule.members().allHostActors());
     }
+    schedule.members().defaults().forEach(option -> head.withArray("defaults").add(option.toString()));
     head.put("lasts", schedule.lasts().toString());
     StringBuilder text = new StringBuilder(head.toString());
     text.setLength(text.length() - 1);
@@ -116,7 +119,7 @@ public final class ScheduleFile {
     }
     Fields head = new Fields(file, json);
     head.onlyHas(Set.of("seed", "nodes", "votes", "probes", "lease", "failureTimeout", "links", "forgetAfter",
-        "allHostActors", "lasts", "entries"));
+        "allHostActors", "defaults", "lasts", "entries"));
     int nodes = head.get("nodes", "a whole number from 1 to 100", n -> (int) Argument.number(n, 1, 100));
     List<Entry> entries = new ArrayList<>();
     for (JsonNode entry : head.get("entries", "a list", list -> Argument.checked(list, list.isArray()))) {
@@ -140,7 +143,16 @@ public final class ScheduleFile {
     Duration forgetAfter = !head.json.has("forgetAfter") ? Schedule.Members.DEFAULT.forgetAfter()
         : head.get("forgetAfter", "a duration from PT1S to " + MAX_TIME,
             json -> Argument.duration(json, Duration.ofSeconds(1), MAX_TIME));
-    return new Schedule.Members(forgetAfter, head.json.has("allHostActors") && flag(head, "allHostActors"));
+    return new Schedule.Members(forgetAfter, head.json.has("allHostActors") && flag(head, "allHostActors"),
+        !head.json.has("defaults") ? List.of()
+            : head.get("defaults", "a list of some of " + List.of(BuilderOption.values()), ScheduleFile::options));
+  }
+
+  private static List<BuilderOption> options(JsonNode list) {
+    List<BuilderOption> options = new ArrayList<>();
+    Argument.checked(list, list.isArray())
+        .forEach(name -> options.add(Argument.constant(name, BuilderOption.values())));
+    return options;
   }
 
   private static List<Latency> links(JsonNode list) {
@@ -168,9 +180,8 @@ public final class ScheduleFile {
 
   private static Entry entry(Fields fields) {
     String names = String.join(", ", Stream.of(ScheduledAction.values()).map(ScheduledAction::toString).toList());
-    ScheduledAction action = fields.get("action", "one of " + names, name -> Stream.of(ScheduledAction.values())
-        .filter(one -> one.toString().equals(name.textValue())).findFirst()
-        .orElseThrow(IllegalArgumentException::new));
+    ScheduledAction action =
+        fields.get("action", "one of " + names, name -> Argument.constant(name, ScheduledAction.values()));
     Set<String> known = new TreeSet<>(Set.of("at", "action", "nodes"));
     action.argument().ifPresent(argument -> known.add(argument.toString()));
     fields.onlyHas(known);

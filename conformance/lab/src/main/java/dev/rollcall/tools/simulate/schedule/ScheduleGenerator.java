@@ -14,6 +14,8 @@ import static dev.rollcall.tools.simulate.schedule.ScheduledAction.NODE_START;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.simulate.cluster.BuilderOption;
+import dev.rollcall.tools.simulate.cluster.CloseCallers.Caller;
 import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
 import java.time.Duration;
@@ -54,6 +56,7 @@ public final class ScheduleGenerator {
       .flatMap(rates -> rates.entrySet().stream())
       .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
+  private static final List<Caller> CALLERS = List.of(Caller.values());
   private static final int MAX_FAULTS_PER_MINUTE = 8;
   private static final int MAX_UNREADABLE_KINDS = 6;
   /** The maximum drift of one clock, chosen so that no pair of clocks exceeds the default {@code maxDrift}. */
@@ -90,8 +93,19 @@ public final class ScheduleGenerator {
     for (int left = 1 + max / 4; left > 0 && !applicationRates.isEmpty(); left--) {
       draw.fault(draw.near(faults), applicationRates);
     }
-    return withLatency(
-        new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries).withoutHiddenSuspensions());
+    return withLatency(new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries)
+        .withDefaults(defaults(seed)).withoutHiddenSuspensions());
+  }
+
+  /** Draws the options that members leave at their defaults. Those through which the checks see a member are rare. */
+  static List<BuilderOption> defaults(long seed) {
+    SplittableRandom random = new SplittableRandom(seed).split().split();
+    return Stream.of(BuilderOption.values()).filter(option -> random.nextDouble() < switch (option) {
+      case LEAVE_ON_CLOSE -> 0.75;
+      case HOSTS_ACTORS, ADDRESS -> 0.5;
+      case DRAIN -> 0.25;
+      case LISTENER, METRICS -> 0.1;
+    }).toList();
   }
 
   /**
@@ -181,10 +195,7 @@ public final class ScheduleGenerator {
           add(at, action, of, random.nextBoolean() ? offset : offset.negated());
           add(later(at), action, of, offset.negated());
         }
-        case NODE_CLOSE -> {
-          add(at, action, of, null);
-          add(later(at), NODE_START, of, null);
-        }
+        case NODE_CLOSE -> close(at, of);
         case NODE_LEAVE -> {
           add(at, action, of, null);
           add(later(at), random.nextBoolean() ? NODE_JOIN : NODE_CRASH, last(), null);
@@ -208,6 +219,20 @@ public final class ScheduleGenerator {
         case FAIL_READS, HANG_READS -> unreadableKeys(at, action, random.nextBoolean() ? List.of() : of);
         default -> storeFault(at, action, of);
       }
+    }
+
+    /** Closes the members, in one of three cases twice, and restarts them. Most callers need an application. */
+    private void close(Duration begin, List<NodeId> of) {
+      Duration at = begin;
+      for (int calls = random.nextInt(3) == 0 ? 2 : 1; calls > 0; calls--) {
+        if (applicationRates.isEmpty() || random.nextInt(4) == 0) {
+          add(at, ScheduledAction.NODE_CLOSE, of, null);
+        } else {
+          add(at, ScheduledAction.CLOSE_FROM, of, CALLERS.get(random.nextInt(CALLERS.size())));
+        }
+        at = at.plus(upTo(Duration.ofMillis(200)));
+      }
+      add(later(at), NODE_START, of, null);
     }
 
     /**

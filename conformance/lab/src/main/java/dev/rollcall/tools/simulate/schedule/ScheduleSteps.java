@@ -9,6 +9,7 @@ import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.Name;
+import dev.rollcall.tools.simulate.cluster.CloseCallers.Caller;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetApplications;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
@@ -73,7 +74,7 @@ public final class ScheduleSteps {
           each(entry, member -> member.isRunning() && member.isAskedToLeave(), FleetMember::requestJoin);
       case NODE_LEAVE ->
           each(entry, member -> member.isRunning() && !member.isAskedToLeave(), FleetMember::requestLeave);
-      case ACTIVATE_ACTOR -> each(entry, FleetMember::isRunning,
+      case ACTIVATE_ACTOR -> each(entry, member -> member.isRunning() && !member.simulated().activatesWithoutFactory(),
           member -> call(member, Method.ACTIVATE, entry, Actors::activate));
       case DEACTIVATE_ACTOR -> each(entry, FleetMember::isRunning,
           member -> call(member, Method.DEACTIVATE, entry, Actors::deactivate));
@@ -94,6 +95,8 @@ public final class ScheduleSteps {
           each(entry, member -> true, member -> applications().delay(member, entry.action().fault(), entry.time()));
       case FAIL_CALLBACKS, REENTER_CALLBACKS, FAIL_WORKERS ->
           each(entry, member -> true, member -> applications().inject(member, entry.action().fault(), entry.number()));
+      case CLOSE_FROM -> each(entry, FleetMember::isRunning,
+          member -> member.simulated().closeCallers().closeFrom((Caller) entry.argument()));
       case HEAL_CALLBACKS -> each(entry, applications()::hasFaults, applications()::heal);
     };
   }
@@ -143,6 +146,8 @@ public final class ScheduleSteps {
     for (FleetMember member : List.copyOf(fleet.members())) {
       if (member.isRunning() && (fleet.member(member.node()) != member || member.simulated().isAskedToClose())) {
         member.crash();
+      } else if (member.isRunning()) {
+        member.simulated().closeCallers().cancel();
       }
       healStore(member);
       member.drift(0);

@@ -5,6 +5,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.tools.simulate.cluster.ActionRequest;
+import dev.rollcall.tools.simulate.cluster.CloseCallers.Caller;
 import dev.rollcall.tools.simulate.cluster.InjectedFault;
 import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
 import java.time.DateTimeException;
@@ -84,7 +85,7 @@ public enum ScheduledAction {
   DRIFT_CLOCK(0.5, Argument.DRIFT),
   /** Sets the machine's wall clock forward or back. */
   STEP_CLOCK(0, Argument.OFFSET),
-  /** Closes the member without leaving. The process exits when the call returns. */
+  /** Closes the member on an ordinary thread. The process exits when the call returns. */
   NODE_CLOSE(0),
   /** Asks the member to join again. */
   NODE_JOIN(0),
@@ -121,6 +122,8 @@ public enum ScheduledAction {
   HANG_DRAINS(0, Argument.TIME),
   /** Makes actors' workers report a failure, immediately or within 30 s. */
   FAIL_WORKERS(0, Argument.RATE),
+  /** Closes the member from a callback, a job, a stage or a lock's holder. The process exits once it has stopped. */
+  CLOSE_FROM(0, Argument.CALLER),
   /** Ends the faults of callbacks and workers. */
   HEAL_CALLBACKS(0);
 
@@ -169,7 +172,8 @@ public enum ScheduledAction {
    */
   boolean isCountedOnInjection(Schedule.Entry entry) {
     return argument == Argument.RATE || argument == Argument.KEYS || this == SLOW_STORE || this == SLOW_CALLBACKS
-        || this == HANG_STARTS || this == HANG_DRAINS || (this == NODE_PAUSE && entry.argument() != null);
+        || this == HANG_STARTS || this == HANG_DRAINS || this == CLOSE_FROM
+        || (this == NODE_PAUSE && entry.argument() != null);
   }
 
   @Override
@@ -203,6 +207,8 @@ public enum ScheduledAction {
     OFFSET("a duration from -PT24H to PT24H", false, json -> duration(json, Duration.ofDays(-1), Duration.ofDays(1))),
     REQUEST("an action that is taken on request, such as PrimaryResign, and then its target node if it has one", false,
         json -> ActionRequest.parse(text(json), Protocol.standard())),
+    /** The code that calls {@code close()}. */
+    CALLER("one of " + List.of(Caller.values()), false, json -> constant(json, Caller.values())),
     ACTOR("the name of an actor", false, json -> ActorId.of(text(json))),
     ELECTION("the name of an election", false, json -> ActorId.of(text(json)));
 
@@ -248,6 +254,12 @@ public enum ScheduledAction {
         nodes.add(NodeId.of(checked(node, text(node).matches("n[1-9]\\d{0,2}")).textValue()));
       }
       return nodes;
+    }
+
+    /** Returns the constant whose {@code toString} is the text. */
+    static <T> T constant(JsonNode json, T[] constants) {
+      return Stream.of(constants).filter(each -> each.toString().equals(text(json))).findFirst()
+          .orElseThrow(IllegalArgumentException::new);
     }
 
     private static String text(JsonNode json) {

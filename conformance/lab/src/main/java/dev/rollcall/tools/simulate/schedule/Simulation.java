@@ -114,6 +114,7 @@ public final class Simulation {
     if (schedule.members().allHostActors()) {
       fleet.hostActorsEverywhere();
     }
+    schedule.members().defaults().forEach(fleet::keepDefault);
     if (recordsTimeline) {
       fleet.applications().ifPresent(all -> all.onCall(call -> timeline.add("* " + call.text())));
     }
@@ -398,11 +399,11 @@ public final class Simulation {
   }
 
   /**
-   * Returns whether the node is expected to be healthy. It must not have been asked to leave. Also, either it has had
-   * no infrastructure fault yet, or all faults ended more than two lease durations ago.
+   * Returns whether the node is expected to be healthy. It must not have been asked to leave or close. Also, either it
+   * has had no infrastructure fault yet, or all faults ended more than two lease durations ago.
    */
   private boolean isHealthy(FleetMember member) {
-    return !member.isAskedToLeave() && (schedule.entries().stream()
+    return !member.isAskedToLeave() && !member.simulated().isAskedToClose() && (schedule.entries().stream()
         .filter(entry -> entry.nodes().isEmpty() || entry.nodes().contains(member.node()))
         .filter(entry -> entry.action().compareTo(ScheduledAction.ACTIVATE_ACTOR) < 0)
         .allMatch(entry -> entry.at().compareTo(time.now()) > 0)

@@ -16,6 +16,7 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.harness.TraceConstants;
+import dev.rollcall.tools.history.Name;
 import dev.rollcall.tools.simulate.cluster.ActionRequest;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
@@ -98,7 +99,7 @@ public final class WitnessSchedule {
     this.states = trace.states();
     Duration forgetAfter = contains(states, FORGETTING) ? SHORT_RETENTION : Schedule.Members.DEFAULT.forgetAfter();
     Schedule empty = new Schedule(seed, votes, MembershipConfig.builder().votes(votes).build(), true, Duration.ZERO,
-        List.of(calls, allNodes), LINKS, new Schedule.Members(forgetAfter, true));
+        List.of(calls, allNodes), LINKS, new Schedule.Members(forgetAfter, true, List.of()));
     this.protocol = build.protocol();
     this.trial = new Simulation(empty, build, false);
     this.fleet = trial.fleet();
@@ -231,7 +232,11 @@ public final class WitnessSchedule {
     } else if (!isArrival) {
       callApi(action, member.node(), params);
     }
-    boolean isTaken = await(() -> taken.skipPast(step -> step.action().equals(action) && step.target().equals(target)
+    // A worker releases a lock while it closes, and that step has the same name.
+    BooleanSupplier hasEffect = () -> isOfElections || !action.equals("DeactivateActor")
+        || Name.actor(params.get(1).toString()).read(trial.contents(), fleet.keys()).isVacant();
+    boolean isTaken = await(() -> hasEffect.getAsBoolean() && taken.skipPast(step -> step.action().equals(action)
+        && step.target().equals(target)
         && (isArrival || OF_ANY_MEMBER.contains(action) || fleet.members().get(step.machine()) == member)));
     if (action.equals("ReleaseActor")) {
       take(ScheduledAction.HEAL_CALLBACKS, member.node(), null);

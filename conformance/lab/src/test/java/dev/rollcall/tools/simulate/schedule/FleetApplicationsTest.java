@@ -12,6 +12,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.tools.simulate.cluster.Builds;
+import dev.rollcall.tools.simulate.cluster.CloseCallers.Caller;
 import dev.rollcall.tools.simulate.cluster.MemberActions;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
@@ -46,6 +47,7 @@ class FleetApplicationsTest {
         at(5, ScheduledAction.HANG_STARTS, Duration.ofSeconds(1)), at(5, ScheduledAction.FAIL_WORKERS, 1.0),
         at(5, ScheduledAction.HANG_DRAINS, Duration.ofSeconds(1)), at(5, ScheduledAction.CALL_API, 40),
         new Entry(Duration.ofSeconds(20), ScheduledAction.NODE_LEAVE, List.of(NodeId.of("n3")), null),
+        new Entry(Duration.ofSeconds(45), ScheduledAction.CLOSE_FROM, List.of(NodeId.of("n2")), Caller.JOB),
         at(50, ScheduledAction.HEAL_CALLBACKS, null)};
 
     SimulationResult result = simulation(entries).run();

@@ -88,7 +88,7 @@ class ScheduleFileTest {
       "{ | s.json is not valid JSON: ", "[] | s.json: nodes is missing; give a whole number from 1 to 100",
       "{'nodes':0} | s.json: nodes is 0; give a whole number from 1 to 100",
       "{'nodes':3} | s.json: entries is missing; give a list",
-      "{'node':3} | s.json has an unknown field node; remove it, or use one of [allHostActors, entries, "})
+      "{'node':3} | s.json has an unknown field node; remove it, or use one of [allHostActors, defaults, "})
   void an_invalid_schedule_file_is_rejected(String text, String message) {
     assertThatThrownBy(() -> ScheduleFile.read("s.json", text.replace('\'', '"')))
         .isInstanceOf(BadScheduleException.class).hasMessageStartingWith(message);
