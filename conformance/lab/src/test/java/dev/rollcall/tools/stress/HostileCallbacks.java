@@ -6,6 +6,7 @@ import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.history.Name;
+import dev.rollcall.tools.simulate.cluster.CloseCallers.Caller;
 import dev.rollcall.tools.stress.StressMember.ActorStyle;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -55,7 +56,7 @@ final class HostileCallbacks implements Application.CallbackBody {
       duringSteadyJob(isStart);
     } else if (name.isElection()) {
       chaos.count(isStart ? Trouble.LEAD_GAINED : Trouble.LEAD_LOST);
-      duringWork(name, Trouble.LEADER_BLOCKS, Trouble.LEADER_THROWS);
+      duringWork(name, isStart ? Caller.GAINED : Caller.LOST, Trouble.LEADER_BLOCKS, Trouble.LEADER_THROWS);
     } else {
       duringActor(name, isStart);
     }
@@ -80,10 +81,12 @@ final class HostileCallbacks implements Application.CallbackBody {
     Optional.ofNullable(COUNTED_EVENTS.get(event)).ifPresent(chaos::count);
     chaos.mayBlock(Trouble.LISTENER_BLOCKS, 0.03);
     mayCallMember();
+    process.mayCloseFrom(Caller.LISTENER, 0.002);
     chaos.mayThrow(Trouble.LISTENER_THROWS, 0.1);
   }
 
   private void duringSteadyJob(boolean isStart) {
+    process.mayCloseFrom(Caller.JOB, 0.05);
     if (isStart) {
       chaos.mayThrow(Trouble.JOB_THROWS, 0.3);
     } else {
@@ -95,13 +98,13 @@ final class HostileCallbacks implements Application.CallbackBody {
     chaos.count(style);
     chaos.count(isStart ? Trouble.ACTIVATED : Trouble.DEACTIVATED);
     mayCallMember();
-    duringWork(actor, Trouble.ACTOR_BLOCKS, Trouble.ACTOR_THROWS);
+    duringWork(actor, isStart ? Caller.OPEN : Caller.CLOSE, Trouble.ACTOR_BLOCKS, Trouble.ACTOR_THROWS);
   }
 
-  private void duringWork(Name name, Trouble blocking, Trouble throwing) {
-    if (chaos.injects(Trouble.CALLBACK_CLOSES_MEMBER, 0.005)) {
-      process.closeFromCallback();
-    } else if (chaos.injects(Trouble.WORK_OUTLASTS_DRAIN, 0.01)) {
+  private void duringWork(Name name, Caller caller, Trouble blocking, Trouble throwing) {
+    if (chaos.happens(0.01)) {
+      process.closeFrom(caller);
+    } else if (!cluster.shape().hasDefaultTimeouts() && chaos.injects(Trouble.WORK_OUTLASTS_DRAIN, 0.01)) {
       Chaos.sleep(cluster.shape().drainTimeout().multipliedBy(2));
     } else if (chaos.injects(Trouble.CALLBACK_AWAITS_REQUEST, 0.15)) {
       await(process.call(chaos.nextBoolean() ? name : chaos.pick(cluster.shape().actors())));

@@ -30,13 +30,18 @@ final class HostileCode {
     this.log = log;
   }
 
-  /** Installs the hooks in the builder, and a random subset of the executors. */
-  ClusterMember.Builder addTo(ClusterMember.Builder builder) {
-    builder.metrics(new ThrowingMetrics()).placement(this::choose).drain(this::drain);
+  /** Installs a random subset of the executors. */
+  void addExecutorsTo(ClusterMember.Builder builder) {
     if (chaos.nextBoolean()) {
       builder.executor(this::execute);
     }
-    return chaos.nextBoolean() ? builder.workers(this::execute) : builder;
+    if (chaos.nextBoolean()) {
+      builder.workers(this::execute);
+    }
+  }
+
+  MemberMetrics metrics() {
+    return new ThrowingMetrics();
   }
 
   /** Returns whether a placement has failed because the strategy threw or returned null. */
@@ -44,14 +49,14 @@ final class HostileCode {
     return Chaos.MESSAGE.equals(failure.getMessage()) || failure instanceof NullPointerException;
   }
 
-  private CompletionStage<?> drain() {
+  CompletionStage<?> drain() {
     if (chaos.injects(Trouble.DRAIN_HANGS, 0.3)) {
       return new CompletableFuture<>();
     }
     return chaos.happens(0.3) ? null : CompletableFuture.completedFuture(null);
   }
 
-  private Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, SortedMap<NodeId, Long> loads) {
+  Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, SortedMap<NodeId, Long> loads) {
     chaos.mayThrow(Trouble.PLACEMENT_THROWS, 0.2);
     chaos.mayBlock(Trouble.PLACEMENT_BLOCKS, 0.15);
     if (chaos.injects(Trouble.PLACEMENT_IS_NONSENSE, 0.2)) {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Crashes, pauses, disconnects and duplicates random processes, and changes their clocks. Not thread-safe. */
+/** Closes, pauses, disconnects and duplicates random processes, and changes their clocks. Not thread-safe. */
 final class ProcessFaults {
   private static final Duration MAX_DURATION = Duration.ofMillis(2_500);
 
@@ -47,7 +47,8 @@ final class ProcessFaults {
     Predicate<StressMember> isSpare = any -> processes >= shape.majority();
     Predicate<StressMember> isActive = process -> process.api().state() == NodeState.ACTIVE;
     switch (chaos.nextInt(13)) {
-      case 0 -> victim(Trouble.CRASHED, isSpare).ifPresent(StressMember::close);
+      case 0 ->
+          victim(Trouble.CLOSED, isSpare).ifPresent(process -> ends.add(chaos.after(Duration.ZERO, process::close)));
       case 1 -> victim(Trouble.TWIN, one -> processes < shape.maxProcesses() && cluster.processesOf(one.node()) == 1)
           .map(StressMember::node).ifPresent(cluster::start);
       case 2 -> victim(Trouble.LEFT, isActive).ifPresent(StressMember::leave);

@@ -1,5 +1,7 @@
 package dev.rollcall.tools.stress;
 
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.tools.history.Name;
 import java.time.Duration;
@@ -23,6 +25,14 @@ record Shape(int nodeCount, int actorCount, List<Duration> leases, Duration drai
   /** Few members and actors, so that requests for one name race, mostly under a valid lease. */
   static final Shape CONTENDED = new Shape(
       3, 3, List.of(Duration.ofMillis(600)), Duration.ofMillis(400), Duration.ZERO, Duration.ofMillis(800), 0.2);
+  /** Like {@link #CONTENDED}, with the default configuration and settings. No fault of a process outlasts its lease. */
+  static final Shape DEFAULTS = new Shape(3, 3, List.of(MembershipConfig.DEFAULT.leaseDuration()),
+      MemberSettings.of(MembershipConfig.DEFAULT).drainTimeout(),
+      MemberSettings.of(MembershipConfig.DEFAULT).rejoinDelay(), Duration.ofMillis(800), 0.2);
+
+  boolean hasDefaultTimeouts() {
+    return equals(DEFAULTS);
+  }
 
   List<NodeId> nodes() {
     return IntStream.rangeClosed(1, nodeCount).mapToObj(i -> NodeId.of("n" + i)).toList();

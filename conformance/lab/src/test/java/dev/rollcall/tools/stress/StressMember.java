@@ -14,7 +14,9 @@ import dev.rollcall.tools.history.Host;
 import dev.rollcall.tools.history.MembershipRequests;
 import dev.rollcall.tools.history.Name;
 import dev.rollcall.tools.history.RealMembers;
+import dev.rollcall.tools.simulate.cluster.CloseCallers.Caller;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +36,7 @@ final class StressMember {
   private final Chaos chaos;
   private final NodeId node;
   private final int number;
+  private final Set<Default> defaults = EnumSet.noneOf(Default.class);
   private final DriftingClock clock = new DriftingClock();
   private final HookedLink link;
   private final HostileCode code;
@@ -61,23 +64,53 @@ final class StressMember {
     this.number = number;
     this.link = new HookedLink(cluster.newLink());
     this.code = new HostileCode(chaos, this::log);
+    drawDefaults();
     ActorStyle style = chaos.pick(List.of(ActorStyle.values()));
     HostileCallbacks callbacks = new HostileCallbacks(cluster, this, style);
     this.application = new Application(cluster.history(), node, false, callbacks);
     this.member = builder(style).listener(application.listener(callbacks.listener())).start();
     this.requests = RealMembers.requests(cluster.history(), member);
-    log("starts with " + style + " and a lease of " + member.config().leaseDuration());
+    log("starts with " + style + ", a lease of " + member.config().leaseDuration() + " and the defaults " + defaults);
+  }
+
+  private void drawDefaults() {
+    EnumSet.range(Default.LEAVE_ON_CLOSE, Default.WARM_UP).stream()
+        .filter(option -> chaos.happens(option == Default.LEAVE_ON_CLOSE ? 0.6 : 0.2)).forEach(defaults::add);
+    if (cluster.shape().hasDefaultTimeouts()) {
+      // These clocks drift more than the default allows, and the hook would hang for longer than a round.
+      defaults.addAll(List.of(Default.TIMEOUTS, Default.CLOCKS, Default.DRAIN));
+    }
+    defaults.forEach(chaos::count);
+  }
+
+  private boolean overrides(Default option) {
+    return !defaults.contains(option);
   }
 
   private ClusterMember.Builder builder(ActorStyle style) {
-    MembershipConfig config = cluster.newConfig();
-    MemberSettings settings = MemberSettings.of(config).withDrainTimeout(cluster.shape().drainTimeout())
-        .withRejoinDelay(cluster.shape().rejoinDelay()).withForgetAfter(FORGET_AFTER);
-    ClusterMember.Builder builder = code.addTo(ClusterMember.builder(StressCluster.KEYS.cluster(), node, link))
-        .config(config).settings(settings).clock(clock).wallClock(clock).warmUp(false).leaveOnClose(Duration.ZERO);
-    return switch (style) {
-      case FACTORY -> builder.actorFactory(application::openWorker);
-      case FACTORY_ON_EXECUTOR -> builder.actorFactory(application::openWorker).actorExecutor(code::execute);
+    ClusterMember.Builder builder = ClusterMember.builder(StressCluster.KEYS.cluster(), node, link);
+    code.addExecutorsTo(builder);
+    if (style == ActorStyle.FACTORY_ON_EXECUTOR) {
+      builder.actorExecutor(code::execute);
+    }
+    EnumSet.allOf(Default.class).stream().filter(this::overrides).forEach(option -> override(option, builder));
+    return builder;
+  }
+
+  private ClusterMember.Builder override(Default option, ClusterMember.Builder builder) {
+    return switch (option) {
+      case LEAVE_ON_CLOSE -> builder.leaveOnClose(Duration.ZERO);
+      case ACTOR_FACTORY -> builder.actorFactory(application::openWorker);
+      case PLACEMENT -> builder.placement(code::choose);
+      case METRICS -> builder.metrics(code.metrics());
+      case DRAIN -> builder.drain(code::drain);
+      case CLOCKS -> builder.clock(clock).wallClock(clock);
+      case WARM_UP -> builder.warmUp(false);
+      case TIMEOUTS -> {
+        MembershipConfig config = cluster.newConfig();
+        yield builder.config(config).settings(MemberSettings.of(config).withDrainTimeout(cluster.shape().drainTimeout())
+            .withRejoinDelay(cluster.shape().rejoinDelay()).withForgetAfter(FORGET_AFTER));
+      }
     };
   }
 
@@ -89,6 +122,9 @@ final class StressMember {
     fastest.run(1 + StressCluster.MAX_DRIFT, 1);
     application.attach(new Host(member.actors(), member::election, fastest, () -> member.leaseLeft().toNanos(),
         cluster.shape().drainTimeout()));
+    if (!overrides(Default.ACTOR_FACTORY)) {
+      application.hostsNoActors();
+    }
     application.strategyMayThrow(HostileCode::isFailureOfStrategy);
     // The last election has no listener, so that some terms have no work at all.
     StressCluster.OCCASIONAL.subList(0, StressCluster.OCCASIONAL.size() - 1).forEach(application::listen);
@@ -147,9 +183,12 @@ final class StressMember {
     return call(chaos.pick(name.isElection() ? ELECTION_METHODS : ACTOR_METHODS), name);
   }
 
-  Application.Request call(Method method, Name name) {
+  /** A process without a factory only locates an actor that it should activate, because it could not run it. */
+  Application.Request call(Method wanted, Name name) {
+    Method method = wanted == Method.ACTIVATE && !overrides(Default.ACTOR_FACTORY) ? Method.LOCATE : wanted;
     Application.Request request = application.call(method, name, chaos.pick(cluster.shape().nodes()));
     request.future().thenRun(() -> chaos.count(method));
+    request.future().thenRun(() -> mayCloseFrom(Caller.STAGE, 0.001));
     track(method + " of " + name, request.future());
     return request;
   }
@@ -209,8 +248,18 @@ final class StressMember {
     clock.run(1, 1);
   }
 
-  /** Closes the member without waiting for its final callbacks. Another thread then closes it again, and waits. */
-  void closeFromCallback() {
+  void mayCloseFrom(Caller caller, double probability) {
+    if (chaos.happens(probability)) {
+      closeFrom(caller);
+    }
+  }
+
+  /** Closes the member from its own work. Another thread then closes it again, and waits until it has stopped. */
+  void closeFrom(Caller caller) {
+    log("closes from " + caller);
+    if (!overrides(Default.LEAVE_ON_CLOSE)) {
+      chaos.count(caller);
+    }
     closeMember();
     chaos.execute(this::close);
   }
@@ -236,6 +285,9 @@ final class StressMember {
   private void closeMember() {
     code.memberCloses();
     application.askedToClose();
+    if (!overrides(Default.LEAVE_ON_CLOSE)) {
+      application.leavesOnClose();
+    }
     member.close();
   }
 

@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Timeout;
 @Tag("nightly")
 class StressTest {
   private static final long SEED = Long.getLong("rollcall.seed", 1);
-  private static final Duration DURATION = Duration.parse(System.getProperty("rollcall.stress", "PT30S"));
+  private static final Duration DURATION = Duration.parse(System.getProperty("rollcall.stress", "PT45S"));
   private static final Duration ROUND = Duration.ofSeconds(15);
   /** How much longer a run may last if some fault or call has not occurred yet. */
   private static final Duration MAX_EXTENSION = Duration.ofMinutes(5);
   private static final Duration MAX_SAMPLE_PAUSE = Duration.ofMillis(40);
-  private static final List<Shape> SHAPES = List.of(Shape.LARGE, Shape.CONTENDED);
+  private static final List<Shape> SHAPES = List.of(Shape.LARGE, Shape.CONTENDED, Shape.DEFAULTS);
 
   private final FdbCluster.Place place;
   private final Occurrences occurrences = new Occurrences();

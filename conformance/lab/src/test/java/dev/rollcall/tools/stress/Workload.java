@@ -5,6 +5,7 @@ import dev.rollcall.ClusterLock.Held;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.LockHistory;
 import dev.rollcall.tools.history.Name;
+import dev.rollcall.tools.simulate.cluster.CloseCallers.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -92,6 +93,10 @@ final class Workload {
         chaos.count(Trouble.LOCK_ACQUIRED);
         Chaos.sleep(lockDuration());
         locks.checkHolders();
+        if (chaos.happens(0.03)) {
+          request.closesMember();
+          process.closeFrom(Caller.HOLDER);
+        }
         request.end();
       }
     } catch (InterruptedException e) {
