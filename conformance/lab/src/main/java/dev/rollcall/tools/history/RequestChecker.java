@@ -71,10 +71,14 @@ final class RequestChecker {
       return call.source().equals(source);
     }
 
-    /** Returns whether the granted epoch ended while its start had to wait for a late callback of an earlier one. */
-    boolean endedBehindLateCallback() {
+    /**
+     * Returns whether the granted epoch ended while its start had to wait for a late callback of an earlier one. A hung
+     * start makes the member refuse the next one, and that release may commit only after the late worker has closed.
+     */
+    boolean endedBehindLateCallback(PlacementRecord now) {
       long granted = answer.epoch();
-      return lateCallbacks.stream().anyMatch(late -> late.epoch() < granted && hasEnded(granted, late.placement()));
+      return lateCallbacks.stream().anyMatch(late -> late.epoch() < granted
+          && hasEnded(granted, meetsHungStart && late.placement().epoch() == granted ? now : late.placement()));
     }
 
     private boolean hasEnded(long epoch, PlacementRecord stored) {
@@ -213,7 +217,7 @@ final class RequestChecker {
       if (request.is(Method.ACTIVATE) && request.is(Outcome.GRANTED)) {
         long epoch = request.answer.epoch();
         findings.require(
-            history.hasStarted(source, name, epoch) || request.endedBehindLateCallback()
+            history.hasStarted(source, name, epoch) || request.endedBehindLateCallback(history.stored(name))
                 || history.mayHaveLost(source, name, epoch, request.calledAt),
             Guarantee.FUTURES_TELL_THE_TRUTH, () -> request + ", but the actor never starts");
       }

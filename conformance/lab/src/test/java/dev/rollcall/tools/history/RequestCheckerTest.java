@@ -101,6 +101,23 @@ class RequestCheckerTest extends HistoryFixture {
     assertThat(violationsAtRest()).containsKey(FUTURES_TELL_THE_TRUTH);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void only_a_hung_start_excuses_an_epoch_that_ends_after_the_late_worker_has_closed(boolean isStartTimeout) {
+    placeAt(N1);
+    callbacks(N1, 1, Stage.STARTS);
+    timesOut(1, isStartTimeout);
+    vacate();
+    call(Method.ACTIVATE, 0);
+    placeAt(N1);
+    answer(Outcome.GRANTED, 2);
+    callbacks(N1, 1, Stage.STARTED, Stage.STOPS, Stage.STOPPED);
+    vacate();
+    placeAt(N2);
+    see(N1, 0);
+    assertThat(violationsAtRest().containsKey(FUTURES_TELL_THE_TRUTH)).isEqualTo(!isStartTimeout);
+  }
+
   private void timesOut(long epoch, boolean isStartTimeout) {
     checker.accept(isStartTimeout ? new Event.StartGivenUp(N1, name, epoch) : new Drained(N1, name, epoch));
   }
