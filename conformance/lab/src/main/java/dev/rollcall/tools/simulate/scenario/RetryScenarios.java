@@ -8,6 +8,7 @@ import static dev.rollcall.tools.simulate.schedule.ScheduledAction.FAIL_READS;
 import static dev.rollcall.tools.simulate.schedule.ScheduledAction.UNKNOWN_COMMITTED;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.tools.simulate.cluster.InjectedFault;
 import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
@@ -61,6 +62,19 @@ final class RetryScenarios extends ClusterScript {
 
     n2.heal();
     await(n2.isPrimary(), POLL.plus(MOMENT));
+  }
+
+  /** One vote is not enough, so the dead nodes stay in the quorum set of the survivor. */
+  @Checks(RETRIES_BACK_OFF)
+  void the_retries_of_a_member_without_a_quorum_do_not_grow_with_the_dead_nodes() {
+    List<ScriptedMember> all = members(9, MembershipConfig.DEFAULT.withVotes(2));
+    all.get(0).inject(FAIL_READS, "elections/waiters");
+
+    all.subList(1, all.size()).forEach(ScriptedMember::cut);
+    keep(all.get(0).hasLease(), LASTING);
+
+    all.forEach(ScriptedMember::heal);
+    await(primaryAmong(all), RECOVERY);
   }
 
   /** A failed read brings a heartbeat forward. Its unknown outcome is an outage, whose end resets all retries. */
