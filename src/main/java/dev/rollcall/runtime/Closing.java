@@ -5,9 +5,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.protocol.Lease;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.RunningMember.Assembly;
-import dev.rollcall.runtime.dispatch.Replies.Promise;
 import dev.rollcall.runtime.dispatch.Reply;
-import dev.rollcall.runtime.dispatch.ReplyKind;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.loop.Diagnostics;
 import dev.rollcall.runtime.loop.EventLoop;
@@ -23,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +46,7 @@ final class Closing {
   private final Assembly assembly;
   private final NodeContext context;
   private final MemberDriver driver;
+  private final Function<Consumer<Reply<Void>>, CompletableFuture<Void>> ask;
   private final RunningWork work;
   private final EventLoop loop;
   private final Diagnostics diagnostics;
@@ -57,7 +57,9 @@ final class Closing {
   private final AtomicBoolean continuesInBackground = new AtomicBoolean();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-  Closing(Assembly assembly, MemberDriver driver) {
+  /** @param ask makes a request on the member's thread, and returns the future of its answer */
+  Closing(Assembly assembly, MemberDriver driver, Function<Consumer<Reply<Void>>, CompletableFuture<Void>> ask) {
+    this.ask = ask;
     this.assembly = assembly;
     this.context = assembly.context();
     this.driver = driver;
@@ -152,7 +154,7 @@ final class Closing {
     }
 
     private boolean awaitHandover() {
-      return await(ask(driver::whenHandedOver)::isDone);
+      return await(ask.apply(driver::whenHandedOver)::isDone);
     }
 
     /**
@@ -161,7 +163,7 @@ final class Closing {
      */
     private void finishEarly() {
       if (!isOver && !patience.isDue() && !isListenerBlocked()) {
-        CompletableFuture<Void> finished = ask(driver::finishLeaveEarly);
+        CompletableFuture<Void> finished = ask.apply(driver::finishLeaveEarly);
         await(() -> finished.isDone() || isListenerBlocked());
       }
     }
@@ -205,13 +207,6 @@ final class Closing {
       }
       stop();
     }
-  }
-
-  /** Makes a request on the member's thread, and returns the future of its answer. */
-  private CompletableFuture<Void> ask(Consumer<Reply<Void>> request) {
-    Promise<Void> answer = driver.replies().open(ReplyKind.INTERNAL);
-    return loop.request(() -> request.accept(answer.reply())) ? answer.future()
-        : CompletableFuture.completedFuture(null);
   }
 
   /** Stops the member without leaving. Each wait takes at most a step timeout. */

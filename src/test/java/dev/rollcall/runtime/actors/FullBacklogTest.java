@@ -79,7 +79,7 @@ class FullBacklogTest {
   }
 
   @Test
-  void a_call_waits_only_if_10_000_requests_are_in_the_way_and_for_at_most_the_step_timeout() {
+  void a_call_waits_only_behind_10_000_requests_and_no_longer_than_the_step_timeout() {
     worker();
     run(opens);
     request(FULL - 1);

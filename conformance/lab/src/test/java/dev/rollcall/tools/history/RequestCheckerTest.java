@@ -55,11 +55,7 @@ class RequestCheckerTest extends HistoryFixture {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_late_callback_excuses_a_missing_start_even_if_the_ended_placement_is_forgotten(boolean isStartTimeout) {
-    placeAt(N1);
-    callbacks(N1, 1, Stage.STARTS);
-    timesOut(1, isStartTimeout);
-    vacate();
-    call(Method.ACTIVATE, 0);
+    activateBehindLateStart(isStartTimeout);
     placeAt(N1);
     see(N1, 0);
     answer(Outcome.GRANTED, 2);
@@ -89,11 +85,7 @@ class RequestCheckerTest extends HistoryFixture {
   @ValueSource(booleans = {false, true})
   void a_late_callback_that_returns_before_the_placement_does_not_excuse_an_activation_that_never_starts(
       boolean isStartTimeout) {
-    placeAt(N1);
-    callbacks(N1, 1, Stage.STARTS);
-    timesOut(1, isStartTimeout);
-    vacate();
-    call(Method.ACTIVATE, 0);
+    activateBehindLateStart(isStartTimeout);
     callbacks(N1, 1, Stage.STARTED, Stage.STOPS, Stage.STOPPED);
     placeAt(N1);
     answer(Outcome.GRANTED, 2);
@@ -104,11 +96,7 @@ class RequestCheckerTest extends HistoryFixture {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void only_a_hung_start_excuses_an_epoch_that_ends_after_the_late_worker_has_closed(boolean isStartTimeout) {
-    placeAt(N1);
-    callbacks(N1, 1, Stage.STARTS);
-    timesOut(1, isStartTimeout);
-    vacate();
-    call(Method.ACTIVATE, 0);
+    activateBehindLateStart(isStartTimeout);
     placeAt(N1);
     answer(Outcome.GRANTED, 2);
     callbacks(N1, 1, Stage.STARTED, Stage.STOPS, Stage.STOPPED);
@@ -116,6 +104,14 @@ class RequestCheckerTest extends HistoryFixture {
     placeAt(N2);
     see(N1, 0);
     assertThat(violationsAtRest().containsKey(FUTURES_TELL_THE_TRUTH)).isEqualTo(!isStartTimeout);
+  }
+
+  private void activateBehindLateStart(boolean isStartTimeout) {
+    placeAt(N1);
+    callbacks(N1, 1, Stage.STARTS);
+    timesOut(1, isStartTimeout);
+    vacate();
+    call(Method.ACTIVATE, 0);
   }
 
   private void timesOut(long epoch, boolean isStartTimeout) {
