@@ -146,6 +146,25 @@ class CloseCallersTest {
   }
 
   @Test
+  void a_worker_in_close_can_acquire_the_lock_that_a_holder_in_close_has_given_up() {
+    start();
+    try (Held held = n1.acquire(OWN)) {
+      CompletableFuture<Long> nextTerm = new CompletableFuture<>();
+      n1.beforeFlush = () -> {
+        n1.member.close();
+        try (Held next = n1.acquire(OWN)) {
+          nextTerm.complete(next.term());
+        }
+      };
+
+      n1.member.close();
+
+      assertThat(nextTerm).isCompletedWithValueMatching(term -> term > held.term());
+      assertThat(n1.member.state()).isEqualTo(NodeState.LEFT);
+    }
+  }
+
+  @Test
   void a_second_close_joins_the_leave() throws Exception {
     start();
     holdUpFlush();

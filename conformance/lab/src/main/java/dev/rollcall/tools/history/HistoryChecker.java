@@ -270,9 +270,13 @@ public final class HistoryChecker {
 
   /** Returns whether the application is allowed to keep running after its placement has ended. */
   private boolean mayOutlastPlacement(Worker worker, Work work) {
-    // A holder that is in close() gives up its lock once the other work has stopped.
-    return isAbandoned(worker, work) || (worker.name.isLock() && isCloser(worker.source, worker.name)
-        && workBesidesClosers(worker.source).findAny().isEmpty());
+    return isAbandoned(worker, work) || hasGivenUpLock(worker);
+  }
+
+  /** A holder that is in {@code close} gives up its lock once the other work has stopped. */
+  private boolean hasGivenUpLock(Worker worker) {
+    return worker.name.isLock() && isCloser(worker.source, worker.name)
+        && workBesidesClosers(worker.source).findAny().isEmpty();
   }
 
   /** Returns whether a lease expiry, a kill, a drain timeout or a timed-out start ends the wait for the work. */
@@ -367,7 +371,7 @@ public final class HistoryChecker {
     boolean isLock = start.name().isLock();
     works.forEach((worker, work) -> findings.require(
         !worker.source.equals(start.source()) || !worker.name.equals(start.name())
-            || (!isLock && work.epoch == start.epoch()),
+            || (isLock ? work.epoch < start.epoch() && hasGivenUpLock(worker) : work.epoch == start.epoch()),
         isLock ? Guarantee.ONE_THREAD_HOLDS : Guarantee.CALLBACKS_ALTERNATE,
         () -> start + " before its work in epoch " + work.epoch + " has ended"));
   }

@@ -157,6 +157,7 @@ public final class LockHistory {
     private volatile CompletableFuture<?> future = CompletableFuture.completedFuture(null);
     private volatile Held held;
     private volatile boolean isRefused;
+    private volatile boolean isInClose;
     private volatile Runnable endWork = () -> {};
 
     private Request(Application application, Name name, boolean onlyTries) {
@@ -175,8 +176,8 @@ public final class LockHistory {
         log.accept(this + " is granted term " + granted.term());
         for (Request other : open) {
           history.require(!other.isGranted() || !other.name.equals(name)
-              || (!other.isOf(application) && !(other.held.isHeld() && granted.isHeld())), Guarantee.SINGLE_HOLDER,
-              () -> this + " is granted while " + other + " holds it");
+              || ((!other.isOf(application) || other.isInClose) && !(other.held.isHeld() && granted.isHeld())),
+              Guarantee.SINGLE_HOLDER, () -> this + " is granted while " + other + " holds it");
         }
         held = granted;
         long latest = held.isHeld() ? terms.get(name).last() : termBefore;
@@ -233,8 +234,9 @@ public final class LockHistory {
       return isGranted() && open().contains(this) && !held.isHeld() && !held.lost().toCompletableFuture().isDone();
     }
 
-    /** Records that the holder's thread is about to close the member. */
+    /** Records that the holder's thread is about to call a {@code close} that leaves, which gives up the lock. */
     public void closesMember() {
+      isInClose = true;
       history.record(new Event.ClosesFromWork(application.source(), name));
     }
 

@@ -139,6 +139,10 @@ class HistoryCheckerTest extends HistoryFixture {
     checker.accept(new Event.ClosesFromWork(N1, name));
     vacate();
     assertThat(checker.violations().containsKey(WORKS_ONLY_WHILE_PLACED)).isEqualTo(!hasStopped);
+
+    placeAt(N1);
+    checker.accept(new Event.Callback(N1, name, 1, Stage.STARTS, stored.epoch(), stored));
+    assertThat(checker.violations().containsKey(Guarantee.ONE_THREAD_HOLDS)).isEqualTo(!hasStopped);
   }
 
   @Test

@@ -101,6 +101,15 @@ class LockHistoryTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void the_lock_of_a_holder_in_close_may_be_granted_on_its_member_once_it_is_not_held(boolean isFirstHeld) {
+    first.receives(1, isFirstHeld).closesMember();
+    first.receives(2, true);
+
+    assertThat(history.violations().containsKey(Guarantee.SINGLE_HOLDER)).isEqualTo(isFirstHeld);
+  }
+
+  @ParameterizedTest
   @ValueSource(longs = {1, 2})
   void a_lock_term_that_does_not_increase_is_a_violation(long term) {
     first.receives(2, false).end();

@@ -248,6 +248,10 @@ final class StressMember {
     clock.run(1, 1);
   }
 
+  boolean leavesOnClose() {
+    return !overrides(Default.LEAVE_ON_CLOSE);
+  }
+
   void mayCloseFrom(Caller caller, double probability) {
     if (chaos.happens(probability)) {
       closeFrom(caller);
@@ -257,7 +261,7 @@ final class StressMember {
   /** Closes the member from its own work. Another thread then closes it again, and waits until it has stopped. */
   void closeFrom(Caller caller) {
     log("closes from " + caller);
-    if (!overrides(Default.LEAVE_ON_CLOSE)) {
+    if (leavesOnClose()) {
       chaos.count(caller);
     }
     closeMember();
@@ -285,7 +289,7 @@ final class StressMember {
   private void closeMember() {
     code.memberCloses();
     application.askedToClose();
-    if (!overrides(Default.LEAVE_ON_CLOSE)) {
+    if (leavesOnClose()) {
       application.leavesOnClose();
     }
     member.close();

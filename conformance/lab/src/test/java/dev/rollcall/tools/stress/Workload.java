@@ -94,7 +94,9 @@ final class Workload {
         Chaos.sleep(lockDuration());
         locks.checkHolders();
         if (chaos.happens(0.03)) {
-          request.closesMember();
+          if (process.leavesOnClose()) {
+            request.closesMember();
+          }
           process.closeFrom(Caller.HOLDER);
         }
         request.end();
