@@ -32,7 +32,10 @@ public final class Admission {
   private final Owner owner;
   private final Duration reviewInterval;
   private final Duration maxWait;
-  private final List<Probe> probes;
+  /** Outlasts the delay, so that it can admit the work that waits. */
+  private final Probe longProbe;
+  /** Notices a recovery even if the long probe's request hangs. */
+  private final Probe shortProbe;
   /** The commits of new work that are in flight, with the time at which each is overdue. */
   private final Map<Transaction, Long> commits = new HashMap<>();
   private final List<Waiter> waiters = new ArrayList<>();
@@ -56,8 +59,8 @@ public final class Admission {
     this.owner = member.owner;
     this.reviewInterval = member.settings.pollInterval().dividedBy(REVIEWS_PER_POLL);
     this.maxWait = member.config.leaseDuration().multipliedBy(MAX_WAIT_LEASES);
-    // The long probe outlasts the delay. The short one notices a recovery even if the long one's request hangs.
-    this.probes = List.of(new Probe(maxWait), new Probe(member.config.stepTimeout()));
+    this.longProbe = new Probe(maxWait);
+    this.shortProbe = new Probe(member.config.stepTimeout());
   }
 
   @UnderOwner(false)
@@ -94,7 +97,10 @@ public final class Admission {
   private void throttle() {
     isThrottled = true;
     member.unthrottled.wasSlow();
-    probes.forEach(Probe::start);
+    if (!waiters.isEmpty() || !commits.isEmpty()) {
+      longProbe.start();
+    }
+    shortProbe.start();
   }
 
   private void scheduleReview() {

@@ -80,6 +80,24 @@ class ThrottledStoreTest {
     assertThat(took).isBetween(delay, delay.plus(ROUND_TRIP.multipliedBy(3)));
   }
 
+  /** The second delay is just long enough to keep the member throttled, so the probes are at their most frequent. */
+  @Test
+  void a_throttled_member_without_new_work_runs_at_most_four_times_its_idle_transactions() {
+    long idle = transactionsOfFirstIn(LEASE.multipliedBy(5));
+    fleet.latency(new Latency(ROUND_TRIP, LEASE.dividedBy(2)));
+    timeUntil(fleet, first.api.lock("order").acquireAsync()::isDone);
+    fleet.latency(new Latency(ROUND_TRIP, LEASE.dividedBy(25)));
+
+    assertThat(transactionsOfFirstIn(LEASE.multipliedBy(5))).isLessThan(4 * idle);
+    assertThat(first.api.health().storeThrottled()).isTrue();
+  }
+
+  private long transactionsOfFirstIn(Duration time) {
+    long before = fleet.node(1).store().transactions();
+    fleet.time().pass(time);
+    return fleet.node(1).store().transactions() - before;
+  }
+
   private static List<CompletableFuture<?>> askForEachKind(MeasuredHost member, String name) {
     return List.of(member.api.lock(name).acquireAsync(),
         ((MemberLock) member.api.lock("tried-" + name)).tryAcquireAsync().thenApply(Optional::orElseThrow),
