@@ -85,7 +85,10 @@ final class Closing {
     }
     if (call.isOver) {
       call.finish();
-    } else if (!continuesInBackground.getAndSet(true)) {
+      return;
+    }
+    work.stopAnnouncingTerms();
+    if (!continuesInBackground.getAndSet(true)) {
       assembly.platform().closer().execute(call::finish);
     }
   }

@@ -52,6 +52,11 @@ final class RunningWork {
     elections.releaseLocksOf(holder);
   }
 
+  /** Keeps a term that has begun from starting the listeners that it has not reached yet. */
+  void stopAnnouncingTerms() {
+    elections.stopAnnouncingTerms();
+  }
+
   /** Returns the thread that is in a callback of the membership listener, or in the drain hook. */
   Optional<Thread> listenerThread() {
     return member.events.callbackThread();

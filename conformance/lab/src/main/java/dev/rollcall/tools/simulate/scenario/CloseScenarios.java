@@ -142,6 +142,17 @@ final class CloseScenarios extends ClusterScript {
     await(first.succeeds().and(n1.saw("close() returns")).and(not(n1.isInView())));
   }
 
+  @Checks(NOTHING_STARTS_AFTER_CLOSE)
+  void a_term_reaches_no_further_listener_after_one_has_closed_the_member() {
+    ScriptedMember n1 = closing(LEADER);
+
+    closeInStart(n1, LEADER);
+    n1.listen("x");
+
+    await(n1.saw("close() returns").and(not(n1.isInView())));
+    expect(not(n1.saw("gained")));
+  }
+
   @Checks(CLOSE_WAITS_FOR_OTHER_WORK)
   void a_holder_keeps_its_lock_until_the_other_work_has_stopped() {
     ScriptedMember n1 = closing(WORKER);
