@@ -64,6 +64,19 @@ final class RetryScenarios extends ClusterScript {
     await(n2.isPrimary(), POLL.plus(MOMENT));
   }
 
+  @Checks(RETRIES_BACK_OFF)
+  void a_waiter_seldom_checks_the_holders_that_its_outdated_view_lacks() {
+    ScriptedMember n1 = member(LOCK);
+    n1.inject(FAIL_READS, "view_number");
+    List<String> locks = names("lock", 4);
+    locks.forEach(lock -> member(LOCK).take(lock));
+
+    locks.forEach(n1::request);
+
+    keep(not(n1.works(locks.get(0))), LEASE);
+    n1.heal();
+  }
+
   /** One vote is not enough, so the dead nodes stay in the quorum set of the survivor. */
   @Checks(RETRIES_BACK_OFF)
   void the_retries_of_a_member_without_a_quorum_do_not_grow_with_the_dead_nodes() {
