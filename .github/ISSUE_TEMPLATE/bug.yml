@@ -44,4 +44,4 @@ body:
     id: environment
     attributes:
       label: Versions of Java, FoundationDB and the operating system
-      placeholder: Temurin 17.0.13, FoundationDB 7.3.79, Debian 12
+      placeholder: Temurin 25.0.3, FoundationDB 7.3.79, Debian 12

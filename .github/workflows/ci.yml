@@ -19,7 +19,7 @@ env:
 # The checks are in .ci/run. A job only prepares its machine and keeps the results.
 jobs:
   check:
-    name: ${{ matrix.step }} on JDK ${{ matrix.jdk }}
+    name: ${{ matrix.step }}
     runs-on: ubuntu-latest
     timeout-minutes: ${{ matrix.minutes }}
     strategy:
@@ -27,18 +27,16 @@ jobs:
       matrix:
         # Keep each time limit at least twice what the step takes alone, in a fresh clone, on two cores.
         include:
-          - {step: membership, jdk: 17, minutes: 15}
-          - {step: port, jdk: 17, minutes: 20}
-          - {step: quick, jdk: 17, minutes: 30}
-          - {step: lint, jdk: 17, minutes: 30}
-          - {step: examples, jdk: 17, minutes: 15}
-          - {step: tests, jdk: 17, minutes: 30}
-          - {step: released, jdk: 17, minutes: 20}
-          - {step: standard, jdk: 17, minutes: 80}
-          - {step: newest-jdk, jdk: 17, minutes: 15}
-          - {step: slow, jdk: 17, minutes: 80}
-          - {step: realtime, jdk: 17, minutes: 40}
-          - {step: tests, jdk: 25, minutes: 30}
+          - {step: membership, minutes: 15}
+          - {step: port, minutes: 20}
+          - {step: quick, minutes: 30}
+          - {step: lint, minutes: 30}
+          - {step: examples, minutes: 15}
+          - {step: tests, minutes: 30}
+          - {step: released, minutes: 20}
+          - {step: standard, minutes: 80}
+          - {step: slow, minutes: 80}
+          - {step: realtime, minutes: 40}
     steps:
       - uses: actions/checkout@v6
       - name: Fetch the previous release
@@ -46,18 +44,19 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.jdk }}
+          java-version: "25"
       # Steps download different plugins, so a shared cache would have only those of the first job to finish.
       - uses: actions/cache@v5
         with:
           path: ~/.m2/repository
           key: maven-${{ matrix.step }}-${{ hashFiles('**/pom.xml') }}
+      - uses: ./.github/actions/setup-maven
       - run: .ci/run ${{ matrix.step }}
       # A verdict that says no is the one most worth keeping. Unlike failure(), always() includes a timeout.
       - if: always()
         uses: actions/upload-artifact@v6
         with:
-          name: ${{ matrix.step }}-jdk-${{ matrix.jdk }}
+          name: ${{ matrix.step }}
           path: &reports |
             target/rollcall/verdict.json
             target/rollcall/report.html
@@ -90,8 +89,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
+      - uses: ./.github/actions/setup-maven
       # The client is installed. The server is only unpacked: tests start and stop it themselves.
       - name: Install libfdb_c and fdbcli
         run: |

@@ -16,40 +16,40 @@ env:
 
 # The checks are in .ci/run. A job only prepares its machine and keeps the results.
 jobs:
-  newer-jdks:
-    name: ${{ matrix.step }} on JDK ${{ matrix.jdk }}
+  full:
+    name: ${{ matrix.step }}, for the full set
     runs-on: ubuntu-latest
     timeout-minutes: ${{ matrix.minutes }}
     strategy:
       fail-fast: false
       matrix:
+        # Keep each time limit at twice what the step takes on two cores. GitHub allows at most 360 minutes.
         include:
-          - {step: quick, jdk: 21, minutes: 30}
-          - {step: tests, jdk: 21, minutes: 30}
-          - {step: slow, jdk: 21, minutes: 80}
-          - {step: realtime, jdk: 21, minutes: 40}
-          - {step: quick, jdk: 25, minutes: 30}
-          - {step: slow, jdk: 25, minutes: 80}
-          - {step: realtime, jdk: 25, minutes: 40}
-    steps: &run-step
+          - {step: full-membership, minutes: 240}
+          - {step: full-migration, minutes: 100}
+          - {step: full-others, minutes: 90}
+          # Only a run of all systems, in any set, finds a theorem in a module that none of them loads.
+          - {step: quick, minutes: 30}
+    steps:
       - uses: actions/checkout@v6
       - name: Fetch the previous release
         run: git fetch --depth=1 origin "$(cat .ci/previous-release)"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.jdk }}
+          java-version: "25"
       # Steps download different plugins, so a shared cache would have only those of the first job to finish.
       - uses: actions/cache@v5
         with:
           path: ~/.m2/repository
           key: maven-${{ matrix.step }}-${{ hashFiles('**/pom.xml') }}
+      - uses: ./.github/actions/setup-maven
       - run: .ci/run ${{ matrix.step }}
       # A verdict that says no is the one most worth keeping. Unlike failure(), always() includes a timeout.
       - if: always()
         uses: actions/upload-artifact@v6
         with:
-          name: ${{ matrix.step }}-jdk-${{ matrix.jdk }}
+          name: ${{ matrix.step }}
           path: &reports |
             target/rollcall/verdict.json
             target/rollcall/report.html
@@ -63,22 +63,6 @@ jobs:
             **/target/surefire-reports
             **/target/failsafe-reports
           if-no-files-found: ignore
-
-  full:
-    name: ${{ matrix.step }}, for the full set
-    runs-on: ubuntu-latest
-    timeout-minutes: ${{ matrix.minutes }}
-    strategy:
-      fail-fast: false
-      matrix:
-        # Keep each time limit at twice what the step takes on two cores. GitHub allows at most 360 minutes.
-        include:
-          - {step: full-membership, jdk: 17, minutes: 240}
-          - {step: full-migration, jdk: 17, minutes: 100}
-          - {step: full-others, jdk: 17, minutes: 90}
-          # Only a run of all systems, in any set, finds a theorem in a module that none of them loads.
-          - {step: quick, jdk: 17, minutes: 30}
-    steps: *run-step
 
   seeded:
     name: ${{ matrix.step }}
@@ -106,8 +90,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
+      - uses: ./.github/actions/setup-maven
       # The client is installed. The server is only unpacked: tests start and stop it themselves.
       - name: Install libfdb_c and fdbcli
         run: |
@@ -142,8 +127,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
+      - uses: ./.github/actions/setup-maven
       - name: Download the official jar
         run: |
           curl -fsSL --retry 3 -o "$TLA2TOOLS" \

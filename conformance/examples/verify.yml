@@ -24,12 +24,18 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
       - id: cache
         uses: actions/cache/restore@v5
         with:
           path: ~/rollcall
           key: rollcall-${{ env.ROLLCALL_COMMIT }}
+      - name: Set up Maven 3.10, because the runner's may be older
+        if: steps.cache.outputs.cache-hit != 'true'
+        working-directory: ${{ runner.temp }}
+        run: |
+          mvn -B -q dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory="$PWD"
+          echo "$PWD/apache-maven-3.10.3/bin" >> "$GITHUB_PATH"
       - name: Build Rollcall
         if: steps.cache.outputs.cache-hit != 'true'
         run: |

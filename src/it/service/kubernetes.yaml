@@ -1,4 +1,4 @@
-# Before you apply this, put in your image and your cluster file. The image needs Java 17 or later, FoundationDB's client
+# Before you apply this, put in your image and your cluster file. The image needs Java 25 or later, FoundationDB's client
 # library (the package foundationdb-clients), and in /opt/orders/lib the files that "mvn package" puts into target/lib.
 apiVersion: v1
 kind: ConfigMap

@@ -11,7 +11,7 @@
   <properties>
     <rollcall.version>0.1.0-SNAPSHOT</rollcall.version>
     <main>ThreeMembers</main>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -42,7 +42,7 @@
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <arguments>
-            <!-- Without these two, Java 24 and later warn about fdb-java, once you add it. -->
+            <!-- Without these two, Java warns about fdb-java, once you add it. -->
             <argument>--enable-native-access=ALL-UNNAMED</argument>
             <argument>-Dsun.misc.unsafe.memory.access=allow</argument>
             <argument>-cp</argument>

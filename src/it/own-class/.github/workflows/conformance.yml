@@ -19,7 +19,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
+      - name: Set up Maven 3.10, because the runner's may be older
+        working-directory: ${{ runner.temp }}
+        run: |
+          mvn -B -q dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory="$PWD"
+          echo "$PWD/apache-maven-3.10.3/bin" >> "$GITHUB_PATH"
       # Until rollcall-conformance is on a public repository. This step runs the code that it clones.
       - name: Install rollcall-conformance
         env:

@@ -18,6 +18,7 @@ class CiOutputTest {
 
   @TempDir
   private Path home;
+  private Path javaHome = Path.of(System.getProperty("java.home"));
 
   @Test
   void a_passing_step_prints_results_and_logs_progress() throws Exception {
@@ -40,13 +41,21 @@ class CiOutputTest {
         .containsSequence("[ERROR] Broken", PROGRESS, "Maven's whole output is in target/ci/maven-seeded-slow.log");
   }
 
+  @Test
+  void an_old_jdk_fails_before_any_step() throws Exception {
+    javaHome = home;
+    Files.createDirectory(home.resolve("bin"));
+    program("bin/javac", "echo 'openjdk full version \"24.0.2+12\"' >&2");
+    assertThat(run(1)).singleElement().asString().contains("JDK 25 or later", "24.0.2+12", "JAVA_HOME");
+  }
+
   private List<String> run(int exit, String... output) throws IOException, InterruptedException {
     Path script = Files.copy(Path.of("../.ci/run"), Files.createDirectory(home.resolve(".ci")).resolve("run"));
     Files.write(home.resolve("output"), List.of(output));
     program("mvn", "cat output; exit " + exit);
-    program("javac", "echo javac 17");
     ProcessBuilder builder = TestProcesses.builder("bash", script.toString(), "seeded-slow");
     builder.environment().compute("PATH", (name, path) -> home + ":" + path);
+    builder.environment().put("JAVA_HOME", javaHome.toString());
     Process process = builder.redirectErrorStream(true).start();
     List<String> lines = process.inputReader().lines().toList();
     assertThat(process.waitFor()).as("exit code after %s", lines).isEqualTo(exit);

@@ -50,7 +50,7 @@ class FoundationDbSetupTest {
         .contains("-XX:+ExitOnOutOfMemoryError");
   }
 
-  /** Java 24 and later print warnings when fdb-java loads its library, and when it uses {@code sun.misc.Unsafe}. */
+  /** Java prints warnings when fdb-java loads its library, and when it uses {@code sun.misc.Unsafe}. */
   @ParameterizedTest
   @ValueSource(strings = {"scripts/rollcall", "scripts/compare", "conformance/lab/src/archive/bin/rollcall",
       "conformance/lab/src/archive/bin/rollcall.bat", "src/it/service/README.md", "src/it/service/orders.service",

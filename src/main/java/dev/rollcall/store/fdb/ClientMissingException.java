@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * <li>They are of different versions, so that {@code libfdb_c} lacks a function that fdb-java needs.
  * <li>fdb-java cannot unpack and load a library of its own, because {@code java.io.tmpdir} is not writable or is
  * mounted with {@code noexec}.
- * <li>On the module path, {@code --add-modules fdb.java} is missing. From Java 24, also pass
+ * <li>On the module path, {@code --add-modules fdb.java} is missing. Also pass
  * {@code --enable-native-access=fdb.java} and {@code -Dsun.misc.unsafe.memory.access=allow}.
  * </ul>
  *

@@ -101,7 +101,7 @@ class ArchiveIT {
     String[] words = arguments.split(" ");
     Run run = run(temp, programs.toString(), "1g", link.toString(), words[0], words[1]);
     assertThat(run.out()).as(run.err()).startsWith(verdict);
-    assertThat(run.err()).doesNotContain("WARNING"); // Java 24 and later can warn about native access.
+    assertThat(run.err()).doesNotContain("WARNING"); // Java can warn about native access.
     assertThat(run.exit()).isZero();
   }
 
@@ -225,13 +225,13 @@ class ArchiveIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.8.0_292", "11.0.2", "16"})
+  @ValueSource(strings = {"1.8.0_292", "17.0.13", "24"})
   void the_error_for_an_old_java_names_its_version(String version) throws IOException, InterruptedException {
     Path old = Files.createDirectories(temp.resolve("old " + version));
     program(old, "java",
         "echo 'Picked up JAVA_TOOL_OPTIONS: -Da=b' >&2; echo 'openjdk version \"" + version + "\"' >&2");
     Run run = run(home, old + ":" + programs, "1g", home.resolve("bin/rollcall").toString(), "--version");
-    assertThat(run.err()).isEqualTo("rollcall needs Java 17 or later, but java has version " + version + "\n");
+    assertThat(run.err()).isEqualTo("rollcall needs Java 25 or later, but java has version " + version + "\n");
     assertThat(run.exit()).isEqualTo(2);
   }
 

@@ -22,7 +22,7 @@ final class Javac {
   /** Fails with the compiler's messages. If the sources declare a module, the dependencies are modules too. */
   static void compile(List<Path> sources, ClassPath dependencies, Path classes) {
     boolean isModule = sources.stream().anyMatch(source -> source.endsWith("module-info.java"));
-    Stream<String> options = Stream.of("-nowarn", "-proc:none", "-parameters", "-encoding", "UTF-8", "--release", "17",
+    Stream<String> options = Stream.of("-nowarn", "-proc:none", "-parameters", "-encoding", "UTF-8", "--release", "25",
         "-d", classes.toString(), isModule ? "--module-path" : "--class-path", dependencies.asOption());
     StringWriter messages = new StringWriter();
     PrintWriter writer = new PrintWriter(messages);

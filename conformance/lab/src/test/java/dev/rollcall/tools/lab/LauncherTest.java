@@ -93,7 +93,7 @@ class LauncherTest {
     environment.put("JAVA_HOME", temp.resolve("jdk").toString());
     environment.put("SOURCE", source.toString());
     program("jdk/bin/javac", """
-        [ $1 != -J-fullversion ] || exec echo 'full version "17+1"'
+        [ $1 != -J-fullversion ] || exec echo 'full version "25+1"'
         until [ "$1" = -d ]; do shift; done
         [ -f compiled ] && first=false || first=true
         sed 's|.*/||; s|"||' "${3#@}" >>compiled
@@ -262,7 +262,7 @@ class LauncherTest {
     Files.copy(verdict, elsewhere);
     Path usersReport = Files.writeString(elsewhere.resolveSibling("junit.xml"), "<testsuites name=\"pytest\"/>");
     useFakeJdk();
-    program("jdk/bin/javac", "[ $1 = -J-fullversion ] && echo 'full version \"17+1\"'");
+    program("jdk/bin/javac", "[ $1 = -J-fullversion ] && echo 'full version \"25+1\"'");
     run(2, "check");
     assertThat(verdict).exists();
     run(2, "verify", "--out", elsewhere.getParent().toString());
@@ -336,6 +336,9 @@ class LauncherTest {
     program("jdk/bin/javac", "echo 'openjdk full version \"1.8.0_292-b10\"' >&2");
     run(2);
     assertThat(errors.lines()).singleElement().asString().endsWith("has version 1.8.0_292-b10");
+    program("jdk/bin/javac", "echo 'openjdk full version \"24.0.2+12\"' >&2");
+    run(2);
+    assertThat(errors.lines()).singleElement().asString().contains("JDK 25 or later").endsWith("24.0.2+12");
   }
 
   @Test

@@ -38,8 +38,8 @@ class CiProofsTest {
     verdict.build(Verdict.ScopeRow.ALL, List.of(), Verdict.Answer.NONE)
         .write(Files.createDirectories(home.resolve("target/rollcall")).resolve("verdict.json"));
     Path scripts = Files.createDirectory(home.resolve("scripts"));
-    for (String program : List.of("verify", "mvn", "javac")) {
-      Path fake = Files.writeString(scripts.resolve(program), "#!/bin/sh\necho javac 17");
+    for (String program : List.of("verify", "mvn")) {
+      Path fake = Files.writeString(scripts.resolve(program), "#!/bin/sh\n");
       assertThat(fake.toFile().setExecutable(true)).isTrue();
     }
     Path script = Files.copy(Path.of("../../.ci/run"), Files.createDirectory(home.resolve(".ci")).resolve("run"));

@@ -1,7 +1,6 @@
 package dev.rollcall.tools.cli;
 
 import java.io.Console;
-import java.lang.reflect.Method;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -19,21 +18,9 @@ public interface Operator {
     }
   };
 
-  /**
-   * Returns the console unless input or output is redirected. Since Java 22, System.console() can be non-null even with
-   * redirection.
-   */
-  @SuppressWarnings("SystemConsoleNull") // Also calls isTerminal on JDKs that have it.
+  /** Returns the console unless input or output is redirected. Some console providers also serve redirected streams. */
   static Optional<Console> terminal() {
-    Optional<Console> console = Optional.ofNullable(System.console());
-    try {
-      Method isTerminal = Console.class.getMethod("isTerminal");
-      return console.isPresent() && (boolean) isTerminal.invoke(console.get()) ? console : Optional.empty();
-    } catch (NoSuchMethodException e) {
-      return console;
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot ask whether there is a terminal", e);
-    }
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal);
   }
 
   /** Returns the terminal width in characters, or 80 if there is no terminal. */
