@@ -52,7 +52,7 @@ spec:
           image: registry.example.com/orders:1
           # No shell, so Java itself gets the SIGTERM. fdb-java loads a native library and uses sun.misc.Unsafe.
           command:
-            [java, "-XX:+ExitOnOutOfMemoryError", --enable-native-access=ALL-UNNAMED, -Dsun.misc.unsafe.memory.access=allow, -cp, /opt/orders/lib/*, example.Service]
+            [java, "-XX:+ExitOnOutOfMemoryError", --enable-native-access=ALL-UNNAMED, --sun-misc-unsafe-memory-access=allow, -cp, /opt/orders/lib/*, example.Service]
           env:
             - name: NODE
               valueFrom:

@@ -44,7 +44,7 @@
           <arguments>
             <!-- Without these two, Java warns about fdb-java, once you add it. -->
             <argument>--enable-native-access=ALL-UNNAMED</argument>
-            <argument>-Dsun.misc.unsafe.memory.access=allow</argument>
+            <argument>--sun-misc-unsafe-memory-access=allow</argument>
             <argument>-cp</argument>
             <classpath/>
             <argument>example.${main}</argument>

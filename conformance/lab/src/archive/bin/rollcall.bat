@@ -10,7 +10,7 @@ rem Z3 and JLine load native libraries; Java warns unless that is enabled.
 set options=-XX:+UseParallelGC "-Xmx%ROLLCALL_HEAP%" --enable-native-access=ALL-UNNAMED "-Drollcall.home=%rollcall_home%"
 rem TLC uses sun.misc.Unsafe; Java warns unless that is allowed. The user's own choice is kept.
 (set JAVA_TOOL_OPTIONS & set JDK_JAVA_OPTIONS) 2>nul | findstr /r "sun.misc.unsafe.memory.access" >nul 2>&1
-if errorlevel 1 set options=%options% -Dsun.misc.unsafe.memory.access=allow
+if errorlevel 1 set options=%options% --sun-misc-unsafe-memory-access=allow
 set program=-cp "%rollcall_home%\lib\*;%rollcall_home%\lib\z3" dev.rollcall.tools.cli.Launcher
 
 rem A JVM that cannot start exits with 1, which would tell of a violation.

@@ -57,7 +57,7 @@ class FoundationDbSetupTest {
       "src/it/service/kubernetes.yaml", "src/it/service/pom.xml", "src/it/three-members/pom.xml"})
   void launchers_and_samples_allow_native_access_and_unsafe(String file) {
     assertThat(Path.of("..", file)).content()
-        .contains("--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow");
+        .contains("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
   }
 
   private static List<String> matches(String file, String regex) throws IOException {

@@ -116,7 +116,7 @@ class ServiceTest {
   private static Process start(Map<String, String> environment) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     ProcessBuilder builder = new ProcessBuilder(java, "--enable-native-access=ALL-UNNAMED",
-        "-Dsun.misc.unsafe.memory.access=allow", "-cp", System.getProperty("java.class.path"), "example.Service")
+        "--sun-misc-unsafe-memory-access=allow", "-cp", System.getProperty("java.class.path"), "example.Service")
         .inheritIO();
     builder.environment().remove("ADDRESS"); // The only setting that the test leaves at its default.
     builder.environment().putAll(environment);

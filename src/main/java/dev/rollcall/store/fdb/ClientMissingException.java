@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * <li>fdb-java cannot unpack and load a library of its own, because {@code java.io.tmpdir} is not writable or is
  * mounted with {@code noexec}.
  * <li>On the module path, {@code --add-modules fdb.java} is missing. Also pass
- * {@code --enable-native-access=fdb.java} and {@code -Dsun.misc.unsafe.memory.access=allow}.
+ * {@code --enable-native-access=fdb.java} and {@code --sun-misc-unsafe-memory-access=allow}.
  * </ul>
  *
  * <p>A process can load the client only once. To redeploy a web application without restarting its server, put Rollcall

@@ -47,7 +47,7 @@ public final class ChildJvm implements AutoCloseable {
   static ChildJvm start(Class<?> main, String classPath, Map<String, String> environment, String... args) {
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx128m",
-        "--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow", "-cp", classPath,
+        "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-cp", classPath,
         main.getName()));
     command.addAll(List.of(args));
     ProcessBuilder builder = TestProcesses.builder(command).redirectErrorStream(true);

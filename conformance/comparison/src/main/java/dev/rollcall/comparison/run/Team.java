@@ -104,7 +104,7 @@ final class Team {
   private List<String> jvmOptions(String archive, String heap) throws IOException {
     return List.of(archive, heap, "-Xlog:disable", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
         "--enable-native-access=ALL-UNNAMED",
-        "-Dsun.misc.unsafe.memory.access=" + System.getProperty("sun.misc.unsafe.memory.access", "allow"),
+        "--sun-misc-unsafe-memory-access=" + System.getProperty("sun.misc.unsafe.memory.access", "allow"),
         // Use a temporary directory that the run deletes: a killed JVM leaves its unpacked native libraries behind.
         "-Djava.io.tmpdir=" + workspace.data(peer), "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
   }

@@ -320,12 +320,12 @@ class LauncherTest {
     Files.createFile(Files.createDirectories(home.resolve("conformance/comparison/target")).resolve("classpath"));
     Files.copy(ROOT.resolve(launcher), script, StandardCopyOption.REPLACE_EXISTING);
     environment.put("JAVA_TOOL_OPTIONS", "-Dother=1");
-    assertThat(run(0)).contains("-Dsun.misc.unsafe.memory.access=allow ");
+    assertThat(run(0)).contains("--sun-misc-unsafe-memory-access=allow ");
     environment.put("JAVA_TOOL_OPTIONS", "-Dsun.misc.unsafe.memory.access=warn");
-    assertThat(run(0)).doesNotContain("-Dsun.misc.unsafe");
+    assertThat(run(0)).doesNotContain("unsafe");
     environment.remove("JAVA_TOOL_OPTIONS");
     environment.put("JDK_JAVA_OPTIONS", "--sun-misc-unsafe-memory-access=deny");
-    assertThat(run(0)).doesNotContain("-Dsun.misc.unsafe");
+    assertThat(run(0)).doesNotContain("unsafe");
   }
 
   @Test

@@ -31,7 +31,7 @@ final class NodeProcess implements AutoCloseable {
     this.node = node;
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx128m",
-        "--enable-native-access=ALL-UNNAMED", "-Dsun.misc.unsafe.memory.access=allow", "-cp",
+        "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-cp",
         System.getProperty("java.class.path")));
     command.addAll(main);
     command.addAll(List.of("node", "--id", node, "--address", "host-of-" + node + ":1"));
