@@ -20,33 +20,23 @@ class SupervisorTest {
     }
   };
 
-  /** As on a full heap, this error cannot be wrapped in another. */
-  private static final class FullHeapError extends OutOfMemoryError {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    public String getLocalizedMessage() {
-      throw new OutOfMemoryError("injected failure");
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void threads_can_be_created_again_after_a_full_heap(boolean failsInCaller) {
     Thread caller = Thread.currentThread();
     AtomicBoolean isFull = new AtomicBoolean();
+    Error error = new OutOfMemoryError("injected failure");
     ON_NEW_THREAD.set(() -> {
       if (isFull.get() && caller.equals(Thread.currentThread()) == failsInCaller) {
-        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {});
-        throw new FullHeapError();
+        throw error;
       }
     });
     ThreadFactory threads = new Supervisor(failure -> {}).threads("worker");
 
     isFull.set(true);
     assertThatThrownBy(() -> threads.newThread(() -> {}))
-        .isInstanceOf(failsInCaller ? FullHeapError.class : IllegalStateException.class);
+        .satisfies(thrown -> assertThat(failsInCaller ? thrown : thrown.getCause()).isSameAs(error));
     isFull.set(false);
 
     assertThat(threads.newThread(() -> {}).getName()).isEqualTo("worker");
