@@ -2,7 +2,7 @@
 <!-- Suppressed SpotBugs findings, each with its reason. -->
 <FindBugsFilter>
   <!-- The returned sets are NodeSets or unmodifiable, which SpotBugs cannot see. -->
-  <Match><Bug pattern="EI_EXPOSE_REP"/><Class name="~dev\.rollcall\.(Electorate|MembershipView)"/></Match>
+  <Match><Bug pattern="EI_EXPOSE_REP"/><Class name="~dev\.rollcall\.(Electorate|MembershipView|protocol\.Council)"/></Match>
   <!-- These fields are intentionally shared collaborators, not data. -->
   <Match>
     <Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/>
@@ -38,6 +38,16 @@
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
     <Class name="~dev\.rollcall\.runtime\.(MemberBuilder|MemberDriver|ownership\.OwnershipTable|election\.Candidacies)"/>
   </Match>
+  <!-- One thread at a time waits for a leave, and one delivers a listener's events. -->
+  <Match>
+    <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
+    <Class name="~dev\.rollcall\.runtime\.(Closing\$Leave|dispatch\.Events\$ListenerState)"/>
+  </Match>
+  <!-- Applications cannot reach these objects, so they cannot take their locks. -->
+  <Match>
+    <Bug pattern="USO_UNSAFE_METHOD_SYNCHRONIZATION,USO_UNSAFE_OBJECT_SYNCHRONIZATION"/>
+    <Class name="~dev\.rollcall\.runtime\.(ownership\.Owner\$Timer|probe\.TcpProbes)"/>
+  </Match>
   <!-- FdbClient's lock guards the number of users. -->
   <Match>
     <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/><Class name="dev.rollcall.store.fdb.Connection"/>
@@ -64,8 +74,8 @@
   </Match>
   <!-- A transaction is used by one thread at a time. -->
   <Match>
-    <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
-    <Class name="dev.rollcall.tools.bench.StoreTraffic$CountedTransaction"/>
+    <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
+    <Class name="~dev\.rollcall\.(tools\.bench\.StoreTraffic\$CountedTransaction|store\.memory\.DelayedStore\$Trips)"/>
   </Match>
   <!-- The method is called with the class lock held. -->
   <Match><Bug pattern="LI_LAZY_INIT_STATIC"/><Class name="dev.rollcall.store.fdb.FdbClient"/><Method name="start"/></Match>
@@ -88,6 +98,11 @@
   <Match>
     <Bug pattern="NP_NULL_ON_SOME_PATH_FROM_RETURN_VALUE"/>
     <Class name="~dev\.rollcall\.conformance\.(mutate\.SpecMutants|report\.Verdict|tlc\.engine\.(CheckJob|SpecErrors)|tlc\.distributed\.ServeJob)"/>
+  </Match>
+  <!-- A request to move an actor is granted only by the result of its step, but the overridden method allows null. -->
+  <Match>
+    <Bug pattern="NP_PARAMETER_MUST_BE_NONNULL_BUT_MARKED_AS_NULLABLE"/>
+    <Class name="~dev\.rollcall\.runtime\.actors\.ActorRequests\$\d+"/><Method name="granted"/>
   </Match>
   <!-- The default does nothing. A system that implements the method takes the step. -->
   <Match>

@@ -11,15 +11,15 @@ updates:
       # From 1.10 on it prints text that is meant to disturb automated tools.
       - dependency-name: "net.jqwik:*"
         versions: [">=1.10"]
-      # jqwik 1.9 runs on JUnit 5.
-      - dependency-name: "org.junit:*"
-        versions: [">=6"]
       # The client must have the major and minor version of the servers: docs/deploying.md.
       - dependency-name: "org.foundationdb:fdb-java"
         versions: [">=7.4"]
-      # From 2.43 on it needs a JDK 21 to run.
-      - dependency-name: "com.google.errorprone:*"
-        versions: [">=2.43"]
+      # Version 5 needs glibc 2.38, and Debian 12 has 2.36.
+      - dependency-name: "tools.aqua:z3-turnkey"
+        versions: [">=5"]
+      # Version 3 needs Jackson 3: pom.xml.
+      - dependency-name: "com.networknt:json-schema-validator"
+        versions: [">=3"]
 
   - package-ecosystem: github-actions
     directory: /

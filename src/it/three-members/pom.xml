@@ -38,7 +38,7 @@
         <!-- mvn compile exec:exec [-Dmain=FirstMember] -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <arguments>
