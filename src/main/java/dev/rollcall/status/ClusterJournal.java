@@ -48,26 +48,21 @@ public final class ClusterJournal {
 
   /** Describes a change. {@code kind} is the prefix for placements: "actor " or "election ". */
   private static String text(String kind, Change change) {
-    if (change instanceof Change.OfRecord of) {
-      return of.node() + " is " + of.record().map(record -> record.state().specName()).orElse("Left");
-    } else if (change instanceof Change.OfHeartbeat of) {
-      return of.node() + of.heartbeat().map(beat -> " sent heartbeat " + beat.counter()).orElse(" has no heartbeat");
-    } else if (change instanceof Change.OfSuspicion of) {
-      return of.voter() + " suspects " + of.target();
-    } else if (change instanceof Change.OfView of) {
-      return "view " + of.number();
-    } else if (change instanceof Change.OfPrimary of) {
-      return of.primary().holder().map(holder -> holder.node() + " is primary").orElse("no primary")
-          + ", term " + of.primary().term();
-    } else if (change instanceof Change.OfEntry<?> of) {
-      return of.path() + " is " + (of.value().isPresent() ? of.value().get() : "cleared");
-    } else if (change instanceof Change.OfElection of) {
-      return text("election ", of.change());
-    } else if (change instanceof Change.OfForgotten of) {
-      return kind + of.actor() + " is forgotten";
-    }
-    Change.OfPlacement of = (Change.OfPlacement) change;
-    return kind + placed(of.actor(), of.placement());
+    return switch (change) {
+      case Change.OfRecord of ->
+          of.node() + " is " + of.record().map(record -> record.state().specName()).orElse("Left");
+      case Change.OfHeartbeat of ->
+          of.node() + of.heartbeat().map(beat -> " sent heartbeat " + beat.counter()).orElse(" has no heartbeat");
+      case Change.OfSuspicion of -> of.voter() + " suspects " + of.target();
+      case Change.OfView of -> "view " + of.number();
+      case Change.OfPrimary of ->
+          of.primary().holder().map(holder -> holder.node() + " is primary").orElse("no primary")
+              + ", term " + of.primary().term();
+      case Change.OfEntry<?> of -> of.path() + " is " + (of.value().isPresent() ? of.value().get() : "cleared");
+      case Change.OfElection of -> text("election ", of.change());
+      case Change.OfForgotten of -> kind + of.actor() + " is forgotten";
+      case Change.OfPlacement of -> kind + placed(of.actor(), of.placement());
+    };
   }
 
   private static String placed(ActorId actor, PlacementRecord placement) {

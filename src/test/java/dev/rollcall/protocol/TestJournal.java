@@ -61,21 +61,18 @@ final class TestJournal {
   }
 
   private static void apply(Change change, WritableRegistry registry) {
-    if (change instanceof Change.OfRecord of) {
-      registry.putRecord(of.node(), of.record().orElse(null));
-    } else if (change instanceof Change.OfHeartbeat of) {
-      of.heartbeat().ifPresentOrElse(h -> registry.putHeartbeat(of.node(), h), () -> registry.withdraw(of.node()));
-    } else if (change instanceof Change.OfSuspicion of) {
-      registry.putSuspicion(of.target(), of.voter(), of.suspicion());
-    } else if (change instanceof Change.OfView of) {
-      registry.installView();
-      assertThat(registry.viewNumber()).isEqualTo(of.number());
-    } else if (change instanceof Change.OfPrimary of) {
-      registry.putPrimary(of.primary());
-    } else if (change instanceof Change.OfEntry<?> of) {
-      write(of, registry);
-    } else {
-      throw new AssertionError("no action of the membership makes " + change);
+    switch (change) {
+      case Change.OfRecord of -> registry.putRecord(of.node(), of.record().orElse(null));
+      case Change.OfHeartbeat of ->
+          of.heartbeat().ifPresentOrElse(h -> registry.putHeartbeat(of.node(), h), () -> registry.withdraw(of.node()));
+      case Change.OfSuspicion of -> registry.putSuspicion(of.target(), of.voter(), of.suspicion());
+      case Change.OfView of -> {
+        registry.installView();
+        assertThat(registry.viewNumber()).isEqualTo(of.number());
+      }
+      case Change.OfPrimary of -> registry.putPrimary(of.primary());
+      case Change.OfEntry<?> of -> write(of, registry);
+      default -> throw new AssertionError("no action of the membership makes " + change);
     }
   }
 

@@ -25,31 +25,31 @@ final class ChangeCodec {
   private ChangeCodec() {}
 
   static void write(Change change, ValueWriter writer) {
-    if (change instanceof Change.OfRecord of) {
-      writer.writeByte(RECORD).writeText(of.node().value());
-      writeOptional(of.record().map(NodeRecord::encode), writer);
-    } else if (change instanceof Change.OfHeartbeat of) {
-      writer.writeByte(HEARTBEAT).writeText(of.node().value());
-      writeOptional(of.heartbeat().map(Heartbeat::encode), writer);
-    } else if (change instanceof Change.OfSuspicion of) {
-      writer.writeByte(SUSPICION).writeText(of.target().value()).writeText(of.voter().value())
-          .writeValue(of.suspicion().encode());
-    } else if (change instanceof Change.OfView of) {
-      writer.writeByte(VIEW).writeLong(of.number());
-    } else if (change instanceof Change.OfPrimary of) {
-      writer.writeByte(PRIMARY).writeValue(of.primary().encode());
-    } else if (change instanceof Change.OfEntry<?> of) {
-      writer.writeByte(ENTRY).writeText(of.kind().name());
-      of.nodes().forEach(node -> writer.writeText(node.value()));
-      writeOptional(of.encoded(), writer);
-    } else if (change instanceof Change.OfElection of) {
-      write(of.change(), writer.writeByte(ELECTION));
-    } else if (change instanceof Change.OfForgotten of) {
-      writer.writeByte(FORGOTTEN).writeText(of.actor().value()).writeLong(of.epochFloor());
-    } else {
-      Change.OfPlacement of = (Change.OfPlacement) change;
-      writer.writeByte(PLACEMENT).writeText(of.actor().value()).writeByte(of.arriving() ? 1 : 0)
-          .writeValue(of.placement().encode());
+    switch (change) {
+      case Change.OfRecord of -> {
+        writer.writeByte(RECORD).writeText(of.node().value());
+        writeOptional(of.record().map(NodeRecord::encode), writer);
+      }
+      case Change.OfHeartbeat of -> {
+        writer.writeByte(HEARTBEAT).writeText(of.node().value());
+        writeOptional(of.heartbeat().map(Heartbeat::encode), writer);
+      }
+      case Change.OfSuspicion of ->
+          writer.writeByte(SUSPICION).writeText(of.target().value()).writeText(of.voter().value())
+              .writeValue(of.suspicion().encode());
+      case Change.OfView of -> writer.writeByte(VIEW).writeLong(of.number());
+      case Change.OfPrimary of -> writer.writeByte(PRIMARY).writeValue(of.primary().encode());
+      case Change.OfEntry<?> of -> {
+        writer.writeByte(ENTRY).writeText(of.kind().name());
+        of.nodes().forEach(node -> writer.writeText(node.value()));
+        writeOptional(of.encoded(), writer);
+      }
+      case Change.OfElection of -> write(of.change(), writer.writeByte(ELECTION));
+      case Change.OfForgotten of ->
+          writer.writeByte(FORGOTTEN).writeText(of.actor().value()).writeLong(of.epochFloor());
+      case Change.OfPlacement of ->
+          writer.writeByte(PLACEMENT).writeText(of.actor().value()).writeByte(of.arriving() ? 1 : 0)
+              .writeValue(of.placement().encode());
     }
   }
 

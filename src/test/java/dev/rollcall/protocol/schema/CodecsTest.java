@@ -199,23 +199,16 @@ class CodecsTest {
   }
 
   private static Bytes encode(Object value) {
-    if (value instanceof NodeRecord record) {
-      return record.encode();
-    } else if (value instanceof Heartbeat heartbeat) {
-      return heartbeat.encode();
-    } else if (value instanceof Suspicion suspicion) {
-      return suspicion.encode();
-    } else if (value instanceof Receipt receipt) {
-      return receipt.encode();
-    } else if (value instanceof Failures failures) {
-      return failures.encode();
-    } else if (value instanceof JournalEvent event) {
-      return event.encode();
-    } else if (value instanceof PlacementRecord placement) {
-      return placement.encode();
-    } else if (value instanceof MembershipChange change) {
-      return ChangeLog.encode(change);
-    }
-    return ((PrimaryRecord) value).encode();
+    return switch (value) {
+      case NodeRecord record -> record.encode();
+      case Heartbeat heartbeat -> heartbeat.encode();
+      case Suspicion suspicion -> suspicion.encode();
+      case Receipt receipt -> receipt.encode();
+      case Failures failures -> failures.encode();
+      case JournalEvent event -> event.encode();
+      case PlacementRecord placement -> placement.encode();
+      case MembershipChange change -> ChangeLog.encode(change);
+      default -> ((PrimaryRecord) value).encode();
+    };
   }
 }

@@ -236,14 +236,12 @@ final class TypeConversion {
 
   /** Returns the raw class of a type, or the wrapper class of a primitive type. */
   static Class<?> raw(Type type) {
-    if (type instanceof Class<?> c) {
-      return BOXES.getOrDefault(c, c);
-    } else if (type instanceof ParameterizedType parameterized) {
-      return raw(parameterized.getRawType());
-    } else if (type instanceof WildcardType wildcard) {
-      return raw(wildcard.getUpperBounds()[0]);
-    }
-    throw unknown(type);
+    return switch (type) {
+      case Class<?> c -> BOXES.getOrDefault(c, c);
+      case ParameterizedType parameterized -> raw(parameterized.getRawType());
+      case WildcardType wildcard -> raw(wildcard.getUpperBounds()[0]);
+      default -> throw unknown(type);
+    };
   }
 
   private static Type argument(Type type, int index) {

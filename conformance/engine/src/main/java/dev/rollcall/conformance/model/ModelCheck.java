@@ -196,24 +196,27 @@ public final class ModelCheck {
 
   /** Describes a failed TLC outcome in one sentence. */
   public static String describe(Outcome outcome) {
-    if (outcome instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.ASSUMPTION) {
-      return "the assumption (" + violated.property() + ") is false for the constants of the configuration";
-    } else if (outcome instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.ASSERTION
-        && violated.counterexample().steps().isEmpty()) {
-      return violated.property() + " is violated before an initial state is found";
-    } else if (outcome instanceof Outcome.Violated violated) {
-      String finding =
-          violated.kind() == Outcome.Kind.DEADLOCK ? "no step is possible" : violated.property() + " is violated";
-      return finding + " after " + count(violated.counterexample().steps().size() - 1, "step");
-    } else if (outcome instanceof Outcome.SpecError error) {
-      String line = error.line() > 0 ? ", line " + error.line() : "";
-      String place = error.file().map(file -> file + line + ": ").orElse("");
-      // The message of a syntax error already includes its location.
-      boolean isPlaced = error.file().filter(file -> error.message().startsWith(file + ", line ")).isPresent();
-      return isPlaced ? error.message() : place + error.message();
-    }
-    return outcome instanceof Outcome.TimedOut ? "the time limit was reached"
-        : "stopped, because it found far more states than it should have; it may be infinite";
+    return switch (outcome) {
+      case Outcome.Violated violated when violated.kind() == Outcome.Kind.ASSUMPTION ->
+          "the assumption (" + violated.property() + ") is false for the constants of the configuration";
+      case Outcome.Violated violated when violated.kind() == Outcome.Kind.ASSERTION
+          && violated.counterexample().steps().isEmpty() ->
+          violated.property() + " is violated before an initial state is found";
+      case Outcome.Violated violated -> {
+        String finding =
+            violated.kind() == Outcome.Kind.DEADLOCK ? "no step is possible" : violated.property() + " is violated";
+        yield finding + " after " + count(violated.counterexample().steps().size() - 1, "step");
+      }
+      case Outcome.SpecError error -> {
+        String line = error.line() > 0 ? ", line " + error.line() : "";
+        String place = error.file().map(file -> file + line + ": ").orElse("");
+        // The message of a syntax error already includes its location.
+        boolean isPlaced = error.file().filter(file -> error.message().startsWith(file + ", line ")).isPresent();
+        yield isPlaced ? error.message() : place + error.message();
+      }
+      case Outcome.TimedOut _ -> "the time limit was reached";
+      default -> "stopped, because it found far more states than it should have; it may be infinite";
+    };
   }
 
   /** Returns the number of distinct states beyond which a run is cancelled, because the model may be infinite. */

@@ -104,8 +104,8 @@ public final class SpecVariables {
       // If no conjunct determines the variable, blame one that does so in some branch, or else the longest UNCHANGED.
       Comparator<Expression> blame = Comparator
           .<Expression, Boolean>comparing(part -> mentioned(part, DETERMINED).contains(variable))
-          .thenComparing(part -> isBranching(part) ? 0 : mentioned(part, UNCHANGED).size())
-          .thenComparing(part -> mentioned(part, UNCHANGED).size());
+          .thenComparingInt(part -> isBranching(part) ? 0 : mentioned(part, UNCHANGED).size())
+          .thenComparingInt(part -> mentioned(part, UNCHANGED).size());
       return parts.stream().anyMatch(part -> omitting(part, variable, owner).findAny().isEmpty()) ? Stream.empty()
           : parts.stream().max(blame).stream().flatMap(part -> omitting(part, variable, owner));
     }
@@ -140,21 +140,24 @@ public final class SpecVariables {
   private Set<Symbol> collect(Expression formula, Set<String> under) {
     Set<Symbol> found = new HashSet<>();
     Map<Symbol, Expression> substitutes = new HashMap<>();
-    if (formula instanceof Use use && use.symbol().body() != null) {
-      found.addAll(mentioned(use.symbol().body(), under));
-      for (int i = 0; i < use.args().size(); i++) {
-        substitutes.put(use.symbol().params().get(i), use.args().get(i));
-        found.addAll(mentioned(use.args().get(i), under));
+    switch (formula) {
+      case Use use when use.symbol().body() != null -> {
+        found.addAll(mentioned(use.symbol().body(), under));
+        for (int i = 0; i < use.args().size(); i++) {
+          substitutes.put(use.symbol().params().get(i), use.args().get(i));
+          found.addAll(mentioned(use.args().get(i), under));
+        }
       }
-    } else if (formula instanceof Instance instance) {
-      found.addAll(mentioned(instance.body(), under));
-      substitutes.putAll(instance.substitutes());
-    } else if (formula instanceof Use use && under.isEmpty()) {
-      found.add(use.symbol());
-    } else {
-      // The subscript of [A]_v lists all variables, and so says nothing about A.
-      formula.parts().limit(is(formula, "$SquareAct") ? 1 : Long.MAX_VALUE).forEach(
-          part -> found.addAll(mentioned(part, under.stream().anyMatch(each -> is(formula, each)) ? ANYWHERE : under)));
+      case Instance instance -> {
+        found.addAll(mentioned(instance.body(), under));
+        substitutes.putAll(instance.substitutes());
+      }
+      case Use use when under.isEmpty() -> found.add(use.symbol());
+      default -> {
+        // The subscript of [A]_v lists all variables, and so says nothing about A.
+        formula.parts().limit(is(formula, "$SquareAct") ? 1 : Long.MAX_VALUE).forEach(part -> found
+            .addAll(mentioned(part, under.stream().anyMatch(each -> is(formula, each)) ? ANYWHERE : under)));
+      }
     }
     return found.stream().flatMap(symbol -> substitutes.containsKey(symbol)
         ? mentioned(substitutes.get(symbol), ANYWHERE).stream() : Stream.of(symbol)).collect(Collectors.toSet());

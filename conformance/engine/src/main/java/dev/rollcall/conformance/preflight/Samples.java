@@ -25,23 +25,22 @@ final class Samples {
     if (examples.size() <= MAX_EXAMPLES && !examples.add(value)) {
       return;
     }
-    if (value instanceof Value.Int number) {
-      kinds.add(Kind.NUMBER);
-      isHuge |= number.value().bitLength() > 31;
-    } else if (value instanceof Value.Bool) {
-      kinds.add(Kind.BOOLEAN);
-    } else if (value instanceof Value.Str) {
-      kinds.add(Kind.STRING);
-    } else if (value instanceof Value.Set) {
-      kinds.add(Kind.SET);
-    } else if (value instanceof Value.Seq) {
-      kinds.add(Kind.SEQUENCE);
-    } else if (value instanceof Value.Fun fun) {
-      kinds.add(Kind.FUNCTION);
-      keys = keys == null ? new Samples() : keys;
-      fun.entries().keySet().forEach(keys::add);
-    } else if (value instanceof Value.Rec) {
-      kinds.add(Kind.RECORD);
+    switch (value) {
+      case Value.Int number -> {
+        kinds.add(Kind.NUMBER);
+        isHuge |= number.value().bitLength() > 31;
+      }
+      case Value.Bool _ -> kinds.add(Kind.BOOLEAN);
+      case Value.Str _ -> kinds.add(Kind.STRING);
+      case Value.Set _ -> kinds.add(Kind.SET);
+      case Value.Seq _ -> kinds.add(Kind.SEQUENCE);
+      case Value.Fun fun -> {
+        kinds.add(Kind.FUNCTION);
+        keys = keys == null ? new Samples() : keys;
+        fun.entries().keySet().forEach(keys::add);
+      }
+      case Value.Rec _ -> kinds.add(Kind.RECORD);
+      case Value.Unserializable _ -> {}
     }
     parts = parts == null ? new Samples() : parts;
     value.parts().forEach(parts::add);

@@ -111,18 +111,19 @@ final class Variations {
   }
 
   private Instance instance(String name, Map<Symbol, Value> changes, CrossCheck found) {
-    if (found.outcome() instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.ASSUMPTION) {
-      return skipped(name, "the assumption (" + violated.property() + ") is false");
-    } else if (found.outcome() instanceof Outcome.Violated violated && violated.counterexample().steps().isEmpty()) {
-      return skipped(name, violated.property() + " rejects these constants");
-    } else if (found.outcome() instanceof Outcome.Violated) {
-      return with(changes, false, this::excluded).map(why -> skipped(name, why))
-          .orElseGet(() -> checked(name, found));
-    } else if (found.outcome() instanceof Outcome.SpecError) {
-      return skipped(name, "TLC reports an error: " + CounterexampleCheck.brief(ModelCheck.describe(found.outcome())));
-    }
-    return found.failed() && !(found.outcome() instanceof Outcome.TimedOut)
-        ? skipped(name, "there is no initial state") : checked(name, found);
+    return switch (found.outcome()) {
+      case Outcome.Violated violated when violated.kind() == Outcome.Kind.ASSUMPTION ->
+          skipped(name, "the assumption (" + violated.property() + ") is false");
+      case Outcome.Violated violated when violated.counterexample().steps().isEmpty() ->
+          skipped(name, violated.property() + " rejects these constants");
+      case Outcome.Violated _ ->
+          with(changes, false, this::excluded).map(why -> skipped(name, why))
+              .orElseGet(() -> checked(name, found));
+      case Outcome.SpecError _ ->
+          skipped(name, "TLC reports an error: " + CounterexampleCheck.brief(ModelCheck.describe(found.outcome())));
+      case Outcome.TimedOut _ -> checked(name, found);
+      default -> found.failed() ? skipped(name, "there is no initial state") : checked(name, found);
+    };
   }
 
   private static Instance skipped(String constants, String reason) {
@@ -290,21 +291,24 @@ final class Variations {
 
   /** Formats a value as TLA+, and declares a constant for each model value, which a module cannot name directly. */
   private String text(Value value, List<String> module, List<String> entries) {
-    if (value instanceof Value.Str name && modelValues.contains(name.value())) {
-      String constant = "Rollcall" + module.size();
-      module.add("CONSTANT " + constant);
-      entries.add("CONSTANT " + constant + " = " + name);
-      return constant;
-    } else if (value instanceof Value.Str name) {
-      return '"' + name.value().replaceFirst("(?s)^\"(.*)\"$", "$1").replaceAll("[\\\\\"]", "\\\\$0") + '"';
-    } else if (value instanceof Value.Set || value instanceof Value.Seq) {
-      String parts = value.parts().stream().map(part -> text(part, module, entries)).collect(Collectors.joining(", "));
-      return value instanceof Value.Set ? "{" + parts + "}" : "<<" + parts + ">>";
-    } else if (value instanceof Value.Rec record) {
-      return record.fields().entrySet().stream()
-          .map(field -> field.getKey() + " |-> " + text(field.getValue(), module, entries))
-          .collect(Collectors.joining(", ", "[", "]"));
-    }
-    return value.toString().replaceFirst("^-(.*)", "RollcallIntegers!-(0, $1)");
+    return switch (value) {
+      case Value.Str name when modelValues.contains(name.value()) -> {
+        String constant = "Rollcall" + module.size();
+        module.add("CONSTANT " + constant);
+        entries.add("CONSTANT " + constant + " = " + name);
+        yield constant;
+      }
+      case Value.Str name ->
+          '"' + name.value().replaceFirst("(?s)^\"(.*)\"$", "$1").replaceAll("[\\\\\"]", "\\\\$0") + '"';
+      case Value.Set _ ->
+          value.parts().stream().map(part -> text(part, module, entries)).collect(Collectors.joining(", ", "{", "}"));
+      case Value.Seq _ ->
+          value.parts().stream().map(part -> text(part, module, entries)).collect(Collectors.joining(", ", "<<", ">>"));
+      case Value.Rec record ->
+          record.fields().entrySet().stream()
+              .map(field -> field.getKey() + " |-> " + text(field.getValue(), module, entries))
+              .collect(Collectors.joining(", ", "[", "]"));
+      default -> value.toString().replaceFirst("^-(.*)", "RollcallIntegers!-(0, $1)");
+    };
   }
 }

@@ -241,20 +241,16 @@ public sealed interface Value extends Comparable<Value> {
 
   /** Returns the value with its type, for a message about a wrong type, as in {@code the string "0"}. */
   default String describe() {
-    if (this instanceof Str string) {
-      return "the string \"" + string.value + '"';
-    } else if (this instanceof Int) {
-      return "the number " + this;
-    } else if (this instanceof Bool) {
-      return "the Boolean " + this;
-    } else if (this instanceof Set) {
-      return "the set " + literal();
-    } else if (this instanceof Seq) {
-      return "the sequence " + literal();
-    } else if (this instanceof Rec) {
-      return "the record " + literal();
-    }
-    return this instanceof Fun ? "the function " + literal() : toString();
+    return switch (this) {
+      case Str string -> "the string \"" + string.value + '"';
+      case Int _ -> "the number " + this;
+      case Bool _ -> "the Boolean " + this;
+      case Set _ -> "the set " + literal();
+      case Seq _ -> "the sequence " + literal();
+      case Rec _ -> "the record " + literal();
+      case Fun _ -> "the function " + literal();
+      case Unserializable _ -> toString();
+    };
   }
 
   private String text(UnaryOperator<String> strings) {

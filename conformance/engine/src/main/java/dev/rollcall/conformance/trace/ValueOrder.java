@@ -10,6 +10,7 @@ import java.util.Map;
 final class ValueOrder {
   private ValueOrder() {}
 
+  @SuppressWarnings("IfChainToSwitch") // Each branch tests both values.
   static int compare(Value a, Value b) {
     if (a == b) {
       return 0;
@@ -40,17 +41,14 @@ final class ValueOrder {
   }
 
   private static int kind(Value value) {
-    if (value instanceof Value.Bool) {
-      return 0;
-    } else if (value instanceof Value.Int) {
-      return 1;
-    } else if (value instanceof Value.Str) {
-      return 2;
-    } else if (value instanceof Value.Set) {
-      return 3;
-    } else {
-      return value instanceof Value.Unserializable ? 5 : 4;
-    }
+    return switch (value) {
+      case Value.Bool _ -> 0;
+      case Value.Int _ -> 1;
+      case Value.Str _ -> 2;
+      case Value.Set _ -> 3;
+      case Value.Unserializable _ -> 5;
+      default -> 4;
+    };
   }
 
   private static int compareLists(List<Value> a, List<Value> b) {

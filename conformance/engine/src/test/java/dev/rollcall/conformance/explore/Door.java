@@ -153,7 +153,7 @@ public final class Door implements ClosedSystem {
       inDoubt(meanwhile);
     }
     StepResult result = perform(action, params);
-    switch (fault.kind()) {
+    return switch (fault.kind()) {
       case UNKNOWN_COMMITTED -> {
         Object unsettled = snapshot();
         inDoubt(meanwhile);
@@ -165,20 +165,18 @@ public final class Door implements ClosedSystem {
         } else if (flaws.contains(Flaw.FORGETS_ITSELF)) {
           result = perform(action, params);
         }
-        return Optional.of(new FaultedStep(result, true));
+        yield Optional.of(new FaultedStep(result, true));
       }
-      case UNKNOWN_NOT_COMMITTED -> {
-        return Optional.of(new FaultedStep(result, true));
-      }
+      case UNKNOWN_NOT_COMMITTED -> Optional.of(new FaultedStep(result, true));
       default -> {
         boolean struck = fault.call() < 2;
         boolean torn = fault.call() == 1 && flaws.contains(Flaw.TORN);
         if (struck && !torn) {
           restore(before);
         }
-        return Optional.of(new FaultedStep(struck ? StepResult.refused("UNAVAILABLE") : result, struck));
+        yield Optional.of(new FaultedStep(struck ? StepResult.refused("UNAVAILABLE") : result, struck));
       }
-    }
+    };
   }
 
   @Override

@@ -71,41 +71,44 @@ public final class JournalLines {
   }
 
   private static Map<String, Object> fields(Change change) {
-    if (change instanceof Change.OfRecord of) {
-      Optional<NodeRecord> record = of.record();
-      return JsonLine.object("kind", "record", "node", of.node().value(),
-          "state", record.map(NodeRecord::state).orElse(NodeState.LEFT).specName(),
-          "incarnation", record.map(NodeRecord::incarnation), "address", record.map(NodeRecord::address),
-          "leaseDuration", record.flatMap(NodeRecord::leaseDuration).map(Duration::toString),
-          "tags", record.map(known -> known.tags().values()));
-    } else if (change instanceof Change.OfHeartbeat of) {
-      return JsonLine.object("kind", of.heartbeat().isPresent() ? "heartbeat" : "withdrawal",
-          "node", of.node().value(), "incarnation", of.heartbeat().map(Heartbeat::incarnation),
-          "counter", of.heartbeat().map(Heartbeat::counter));
-    } else if (change instanceof Change.OfSuspicion of) {
-      Suspicion suspicion = of.suspicion();
-      return JsonLine.object("kind", "suspicion", "target", of.target().value(), "voter", of.voter().value(),
-          "voterIncarnation", suspicion.voterIncarnation(), "seenIncarnation", suspicion.seen().incarnation(),
-          "seenCounter", suspicion.seen().counter());
-    } else if (change instanceof Change.OfView of) {
-      return JsonLine.object("kind", "view", "number", of.number());
-    } else if (change instanceof Change.OfPrimary of) {
-      Optional<Holder> holder = of.primary().holder();
-      return JsonLine.object("kind", "primary", "term", of.primary().term(),
-          "holder", holder.map(primary -> primary.node().value()), "incarnation", holder.map(Holder::incarnation));
-    } else if (change instanceof Change.OfForgotten of) {
-      return JsonLine.object("kind", "forgotten", "actor", of.actor().value(), "epochFloor", of.epochFloor());
-    } else if (change instanceof Change.OfEntry<?> of) {
-      return JsonLine.object("kind", "entry", "key", of.path(),
-          "value", of.encoded().map(value -> HexFormat.of().formatHex(value.toByteArray())));
-    } else if (change instanceof Change.OfElection of) {
-      return JsonLine.object("kind", "election", "change", fields(of.change()));
-    }
-    Change.OfPlacement of = (Change.OfPlacement) change;
-    Optional<ActorHost> host = of.placement().host();
-    return JsonLine.object("kind", "placement", "actor", of.actor().value(), "epoch", of.placement().epoch(),
-        "host", host.map(process -> process.node().value()), "incarnation", host.map(ActorHost::incarnation),
-        "arriving", host.map(process -> of.arriving()));
+    return switch (change) {
+      case Change.OfRecord of -> {
+        Optional<NodeRecord> record = of.record();
+        yield JsonLine.object("kind", "record", "node", of.node().value(),
+            "state", record.map(NodeRecord::state).orElse(NodeState.LEFT).specName(),
+            "incarnation", record.map(NodeRecord::incarnation), "address", record.map(NodeRecord::address),
+            "leaseDuration", record.flatMap(NodeRecord::leaseDuration).map(Duration::toString),
+            "tags", record.map(known -> known.tags().values()));
+      }
+      case Change.OfHeartbeat of ->
+          JsonLine.object("kind", of.heartbeat().isPresent() ? "heartbeat" : "withdrawal",
+              "node", of.node().value(), "incarnation", of.heartbeat().map(Heartbeat::incarnation),
+              "counter", of.heartbeat().map(Heartbeat::counter));
+      case Change.OfSuspicion of -> {
+        Suspicion suspicion = of.suspicion();
+        yield JsonLine.object("kind", "suspicion", "target", of.target().value(), "voter", of.voter().value(),
+            "voterIncarnation", suspicion.voterIncarnation(), "seenIncarnation", suspicion.seen().incarnation(),
+            "seenCounter", suspicion.seen().counter());
+      }
+      case Change.OfView of -> JsonLine.object("kind", "view", "number", of.number());
+      case Change.OfPrimary of -> {
+        Optional<Holder> holder = of.primary().holder();
+        yield JsonLine.object("kind", "primary", "term", of.primary().term(),
+            "holder", holder.map(primary -> primary.node().value()), "incarnation", holder.map(Holder::incarnation));
+      }
+      case Change.OfForgotten of ->
+          JsonLine.object("kind", "forgotten", "actor", of.actor().value(), "epochFloor", of.epochFloor());
+      case Change.OfEntry<?> of ->
+          JsonLine.object("kind", "entry", "key", of.path(),
+              "value", of.encoded().map(value -> HexFormat.of().formatHex(value.toByteArray())));
+      case Change.OfElection of -> JsonLine.object("kind", "election", "change", fields(of.change()));
+      case Change.OfPlacement of -> {
+        Optional<ActorHost> host = of.placement().host();
+        yield JsonLine.object("kind", "placement", "actor", of.actor().value(), "epoch", of.placement().epoch(),
+            "host", host.map(process -> process.node().value()), "incarnation", host.map(ActorHost::incarnation),
+            "arriving", host.map(process -> of.arriving()));
+      }
+    };
   }
 
   /**

@@ -71,31 +71,35 @@ public final class StoreVariables implements StoredState {
   }
 
   private void apply(Change change) {
-    if (change instanceof Change.OfRecord of) {
-      of.record().ifPresentOrElse(record -> {
-        records.put(of.node(), record);
-        latestIncarnation = Math.max(latestIncarnation, record.incarnation());
-        joined.put(record.incarnation(), of.node());
-      }, () -> records.remove(of.node()));
-      variables = null;
-    } else if (change instanceof Change.OfHeartbeat of) {
-      apply(of);
-    } else if (change instanceof Change.OfSuspicion of) {
-      suspicions.computeIfAbsent(of.target(), target -> new HashMap<>()).put(of.voter(), of.suspicion());
-      variables = null;
-    } else if (change instanceof Change.OfView of) {
-      viewNumber = of.number();
-      variables = null;
-    } else if (change instanceof Change.OfEntry<?> of) {
-      entries.put(new EntryKey(of.kind(), of.nodes()), of);
-      variables = null;
-    } else if (change instanceof Change.OfPrimary of) {
-      primary = of.primary();
-      variables = null;
-    } else if (change instanceof Change.OfElection of) {
-      elections.apply(of.change());
-    } else {
-      actors.apply(change);
+    switch (change) {
+      case Change.OfRecord of -> {
+        of.record().ifPresentOrElse(record -> {
+          records.put(of.node(), record);
+          latestIncarnation = Math.max(latestIncarnation, record.incarnation());
+          joined.put(record.incarnation(), of.node());
+        }, () -> records.remove(of.node()));
+        variables = null;
+      }
+      case Change.OfHeartbeat of -> apply(of);
+      case Change.OfSuspicion of -> {
+        suspicions.computeIfAbsent(of.target(), target -> new HashMap<>()).put(of.voter(), of.suspicion());
+        variables = null;
+      }
+      case Change.OfView of -> {
+        viewNumber = of.number();
+        variables = null;
+      }
+      case Change.OfEntry<?> of -> {
+        entries.put(new EntryKey(of.kind(), of.nodes()), of);
+        variables = null;
+      }
+      case Change.OfPrimary of -> {
+        primary = of.primary();
+        variables = null;
+      }
+      case Change.OfElection of -> elections.apply(of.change());
+      case Change.OfPlacement _ -> actors.apply(change);
+      case Change.OfForgotten _ -> actors.apply(change);
     }
   }
 
@@ -113,19 +117,15 @@ public final class StoreVariables implements StoredState {
   /** Returns the nodes that a change mentions. */
   static List<NodeId> nodes(Change any) {
     Change change = ActorVariables.ofActor(any);
-    if (change instanceof Change.OfRecord of) {
-      return List.of(of.node());
-    } else if (change instanceof Change.OfHeartbeat of) {
-      return List.of(of.node());
-    } else if (change instanceof Change.OfSuspicion of) {
-      return List.of(of.target(), of.voter());
-    } else if (change instanceof Change.OfEntry<?> of) {
-      return of.nodes();
-    } else if (change instanceof Change.OfPlacement of) {
-      return of.placement().host().stream().map(ActorHost::node).toList();
-    }
-    return change instanceof Change.OfPrimary of ? of.primary().holder().stream().map(Holder::node).toList()
-        : List.of();
+    return switch (change) {
+      case Change.OfRecord of -> List.of(of.node());
+      case Change.OfHeartbeat of -> List.of(of.node());
+      case Change.OfSuspicion of -> List.of(of.target(), of.voter());
+      case Change.OfEntry<?> of -> of.nodes();
+      case Change.OfPlacement of -> of.placement().host().stream().map(ActorHost::node).toList();
+      case Change.OfPrimary of -> of.primary().holder().stream().map(Holder::node).toList();
+      default -> List.of();
+    };
   }
 
   /** Returns the current variables, by name. */

@@ -148,13 +148,14 @@ final class LockAdapter extends SpecAdapter {
             + thread + ", which was " + pc.get(thread) + "; it may emit " + action.effects() + ", once per request"));
       }
       pc.put(thread, effect == Effect.GRANTED || effect == Effect.LOST ? HOLDING : IDLE);
-      if (effect == Effect.GRANTED) {
-        fences.add(thread);
-      } else if (effect == Effect.LOST) {
-        told = true;
-      } else if (effect == Effect.CLOSED) {
-        told = false;
-        endTerm();
+      switch (effect) {
+        case GRANTED -> fences.add(thread);
+        case LOST -> told = true;
+        case CLOSED -> {
+          told = false;
+          endTerm();
+        }
+        default -> {}
       }
     }
 

@@ -103,34 +103,33 @@ final class MigrationSystem extends MembershipSystem {
 
   /** Declares an action's parameters and how a process performs it. */
   private void declare(ActorAction declared) {
-    if (declared instanceof ActivateActor activation) {
-      declareAcquisition(activation, activation::perform, activation::perform);
-    } else if (declared instanceof TakeDueActor take) {
-      ActivateActor activate = new ActivateActor();
-      declareAcquisition(take, take::perform, (context, process, election) -> {
-        boolean isTaken = placements().placement(election).isAt(new ActorHost(context.self(), process.incarnation()));
-        return isTaken ? activate.perform(context, process, election) : take.perform(context, process, election);
-      });
-    } else if (declared instanceof DeactivateActor deactivate) {
-      declareRelease(deactivate, constants.actors(), Txn.VACATE, deactivate::perform);
-    } else if (declared instanceof ReleaseActor release) {
-      declareRelease(release, constants.releasable(), Txn.ABANDON, release::perform);
-    } else if (declared instanceof PlaceActor place) {
-      action(place.name(), processes(), actors(), Parameter.of("t", "nodes", cluster().nodes(), NodeId::value),
-          (p, actor) -> constants.releasable().contains(actor), target -> (p, actor) -> {
-            ActionCall step = (context, process, epoch) -> place.perform(context, process, actor, target);
-            return isDelayedWrite(place, p, actor, false, step)
-                ? StepResult.performed() : result(place, p, take(place, p, 0, step, step, this::isApplied));
-          });
-    } else if (declared instanceof HandOverActors handOver) {
-      action(handOver.name(), processes(), moves, (p, batch) -> constants.releasable().containsAll(batch.keySet()),
-          (p, batch) -> giveUp(handOver, p, batch.keySet(), Txn.MOVE,
-              (context, process, epoch) -> handOver.perform(context, process, batch)));
-    } else if (declared instanceof MigrateActors migrate) {
-      declareBatch(migrate, moves, MigrateActors::perform);
-    } else {
-      declareBatch((ForgetActors) declared, new Parameter<>("gone", "sets", constants.forgettableBatches()),
-          ForgetActors::perform);
+    switch (declared) {
+      case ActivateActor activation -> declareAcquisition(activation, activation::perform, activation::perform);
+      case TakeDueActor take -> {
+        ActivateActor activate = new ActivateActor();
+        declareAcquisition(take, take::perform, (context, process, election) -> {
+          boolean isTaken = placements().placement(election).isAt(new ActorHost(context.self(), process.incarnation()));
+          return isTaken ? activate.perform(context, process, election) : take.perform(context, process, election);
+        });
+      }
+      case DeactivateActor deactivate ->
+          declareRelease(deactivate, constants.actors(), Txn.VACATE, deactivate::perform);
+      case ReleaseActor release -> declareRelease(release, constants.releasable(), Txn.ABANDON, release::perform);
+      case PlaceActor place ->
+          action(place.name(), processes(), actors(), Parameter.of("t", "nodes", cluster().nodes(), NodeId::value),
+              (p, actor) -> constants.releasable().contains(actor), target -> (p, actor) -> {
+                ActionCall step = (context, process, epoch) -> place.perform(context, process, actor, target);
+                return isDelayedWrite(place, p, actor, false, step)
+                    ? StepResult.performed() : result(place, p, take(place, p, 0, step, step, this::isApplied));
+              });
+      case HandOverActors handOver ->
+          action(handOver.name(), processes(), moves, (p, batch) -> constants.releasable().containsAll(batch.keySet()),
+              (p, batch) -> giveUp(handOver, p, batch.keySet(), Txn.MOVE,
+                  (context, process, epoch) -> handOver.perform(context, process, batch)));
+      case MigrateActors migrate -> declareBatch(migrate, moves, MigrateActors::perform);
+      default ->
+          declareBatch((ForgetActors) declared, new Parameter<>("gone", "sets", constants.forgettableBatches()),
+              ForgetActors::perform);
     }
   }
 

@@ -47,15 +47,16 @@ class GivenTracesTest {
   }
 
   private static Object json(Value value) {
-    if (value instanceof Value.Set || value instanceof Value.Seq) {
-      return value.parts().stream().map(GivenTracesTest::json).toList();
-    } else if (value instanceof Value.Compound) {
-      return value.asFunction().entrySet().stream()
-          .collect(Collectors.toMap(entry -> entry.getKey().toString(), entry -> json(entry.getValue())));
-    } else if (value instanceof Value.Int number) {
-      return number.value();
-    }
-    return value instanceof Value.Bool bool ? bool.value() : value.toString();
+    return switch (value) {
+      case Value.Set _ -> value.parts().stream().map(GivenTracesTest::json).toList();
+      case Value.Seq _ -> value.parts().stream().map(GivenTracesTest::json).toList();
+      case Value.Compound _ ->
+          value.asFunction().entrySet().stream()
+              .collect(Collectors.toMap(entry -> entry.getKey().toString(), entry -> json(entry.getValue())));
+      case Value.Int number -> number.value();
+      case Value.Bool bool -> bool.value();
+      default -> value.toString();
+    };
   }
 
   @Test

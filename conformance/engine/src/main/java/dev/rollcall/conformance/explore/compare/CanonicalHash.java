@@ -160,27 +160,26 @@ public final class CanonicalHash {
 
   /** Hashes a value. Equal values have equal hashes, whether represented as function, record or sequence. */
   private Hash hash(Value value, Map<Value, Value> permuted) {
-    if (value instanceof Value.Set set) {
-      return set.elements().stream().map(element -> name("{}").then(hash(element, permuted)))
-          .reduce(name("{}"), Hash::plus);
-    } else if (value instanceof Value.Fun function) {
-      return function.entries().entrySet().stream()
-          .map(entry -> hash(entry.getKey(), permuted).then(hash(entry.getValue(), permuted)))
-          .reduce(name("->"), Hash::plus);
-    } else if (value instanceof Value.Rec record) {
-      return fields(record.fields(), permuted);
-    } else if (value instanceof Value.Seq sequence) {
-      Hash sum = name("->");
-      for (int i = 0; i < sequence.elements().size(); i++) {
-        sum = sum.plus(number(BigInteger.valueOf(i + 1)).then(hash(sequence.elements().get(i), permuted)));
+    return switch (value) {
+      case Value.Set set ->
+          set.elements().stream().map(element -> name("{}").then(hash(element, permuted)))
+              .reduce(name("{}"), Hash::plus);
+      case Value.Fun function ->
+          function.entries().entrySet().stream()
+              .map(entry -> hash(entry.getKey(), permuted).then(hash(entry.getValue(), permuted)))
+              .reduce(name("->"), Hash::plus);
+      case Value.Rec record -> fields(record.fields(), permuted);
+      case Value.Seq sequence -> {
+        Hash sum = name("->");
+        for (int i = 0; i < sequence.elements().size(); i++) {
+          sum = sum.plus(number(BigInteger.valueOf(i + 1)).then(hash(sequence.elements().get(i), permuted)));
+        }
+        yield sum;
       }
-      return sum;
-    } else if (value instanceof Value.Int number) {
-      return number(number.value());
-    } else if (value instanceof Value.Bool bool) {
-      return name(bool.value() ? "TRUE" : "FALSE").then(name("BOOLEAN"));
-    }
-    return name(permuted.getOrDefault(value, value).toString());
+      case Value.Int number -> number(number.value());
+      case Value.Bool bool -> name(bool.value() ? "TRUE" : "FALSE").then(name("BOOLEAN"));
+      default -> name(permuted.getOrDefault(value, value).toString());
+    };
   }
 
   private Hash fields(Map<String, Value> fields, Map<Value, Value> permuted) {

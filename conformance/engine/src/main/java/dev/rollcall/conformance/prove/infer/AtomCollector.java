@@ -89,27 +89,29 @@ final class AtomCollector {
   }
 
   private void suggest(Expression term, Type type) {
-    if (type == Type.Basic.BOOLEAN) {
-      all.add(term);
-    } else if (type == Type.Basic.INTEGER) {
-      all.add(apply(">", term, new Literal(Value.of(0), NOWHERE)));
-      numbers.add(term);
-    } else if (type instanceof Type.Function function) {
-      suggest(apply("$FcnApply", term, any(function.from())), function.to());
-    } else if (type instanceof Type.RecordOf record) {
-      record.types()
-          .forEach((name, of) -> suggest(apply("$RcdSelect", term, new Literal(Value.of(name), NOWHERE)), of));
-    } else if (type instanceof Type.SetOf set) {
-      all.add(apply("\\in", any(set.element()), term));
-      all.add(apply("=", term, apply("$SetEnumerate")));
-    } else if (type instanceof Type.Union union) {
-      suggest(term, union.name());
-      suggest(term, union.other());
-    } else if (type instanceof Type.Sequence) {
-      all.add(apply("=", term, apply("$Tuple")));
-      suggest(apply("Len", term), Type.Basic.INTEGER);
-    } else {
-      all.add(apply("=", term, any(type)));
+    switch (type) {
+      case Type.Basic.BOOLEAN -> all.add(term);
+      case Type.Basic.INTEGER -> {
+        all.add(apply(">", term, new Literal(Value.of(0), NOWHERE)));
+        numbers.add(term);
+      }
+      case Type.Function function -> suggest(apply("$FcnApply", term, any(function.from())), function.to());
+      case Type.RecordOf record ->
+          record.types()
+              .forEach((name, of) -> suggest(apply("$RcdSelect", term, new Literal(Value.of(name), NOWHERE)), of));
+      case Type.SetOf set -> {
+        all.add(apply("\\in", any(set.element()), term));
+        all.add(apply("=", term, apply("$SetEnumerate")));
+      }
+      case Type.Union union -> {
+        suggest(term, union.name());
+        suggest(term, union.other());
+      }
+      case Type.Sequence _ -> {
+        all.add(apply("=", term, apply("$Tuple")));
+        suggest(apply("Len", term), Type.Basic.INTEGER);
+      }
+      default -> all.add(apply("=", term, any(type)));
     }
   }
 
@@ -195,25 +197,29 @@ final class AtomCollector {
   /** Substitutes symbols, and inlines the definitions that are not visible in the root module. */
   private static Expression substituted(Expression expression, Map<Symbol, Expression> meanings) {
     UnaryOperator<List<Expression>> each = parts -> parts.stream().map(part -> substituted(part, meanings)).toList();
-    if (expression instanceof Instance instance) {
-      Map<Symbol, Expression> inner = new HashMap<>(meanings);
-      instance.substitutes().forEach((name, meaning) -> inner.put(name, substituted(meaning, meanings)));
-      return substituted(instance.body(), inner);
-    } else if (expression instanceof Apply apply) {
-      return new Apply(apply.operator(), each.apply(apply.args()), apply.bounds().stream().map(bound -> new Bound(
-          bound.names(), bound.isTuple(), bound.set() == null ? null : substituted(bound.set(), meanings))).toList(),
-          apply.at());
-    } else if (expression instanceof Use use) {
-      Expression meaning = meanings.get(use.symbol());
-      if (meaning != null && use.args().isEmpty()) {
-        return meaning;
+    return switch (expression) {
+      case Instance instance -> {
+        Map<Symbol, Expression> inner = new HashMap<>(meanings);
+        instance.substitutes().forEach((name, meaning) -> inner.put(name, substituted(meaning, meanings)));
+        yield substituted(instance.body(), inner);
       }
-      Use call = new Use(meaning instanceof Use operator ? operator.symbol() : use.symbol(), each.apply(use.args()),
-          use.at());
-      boolean isInInstance = meanings.keySet().stream().anyMatch(name -> name.kind() != Symbol.Kind.BOUND);
-      return isCall(call) && (isInInstance || !call.symbol().isExported()) ? inlined(call, meanings) : call;
-    }
-    return expression;
+      case Apply apply ->
+          new Apply(apply.operator(), each.apply(apply.args()), apply.bounds().stream().map(bound -> new Bound(
+              bound.names(), bound.isTuple(), bound.set() == null ? null : substituted(bound.set(), meanings)))
+              .toList(),
+              apply.at());
+      case Use use -> {
+        Expression meaning = meanings.get(use.symbol());
+        if (meaning != null && use.args().isEmpty()) {
+          yield meaning;
+        }
+        Use call = new Use(meaning instanceof Use operator ? operator.symbol() : use.symbol(), each.apply(use.args()),
+            use.at());
+        boolean isInInstance = meanings.keySet().stream().anyMatch(name -> name.kind() != Symbol.Kind.BOUND);
+        yield isCall(call) && (isInInstance || !call.symbol().isExported()) ? inlined(call, meanings) : call;
+      }
+      case Literal _ -> expression;
+    };
   }
 
   /** Returns whether the expression calls a definition, as opposed to passing it as an operator argument. */

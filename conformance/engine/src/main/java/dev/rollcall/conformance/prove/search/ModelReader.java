@@ -91,40 +91,36 @@ final class ModelReader {
   }
 
   private Value read(Term term) {
-    if (term instanceof BoolTerm bool) {
-      return Value.of(isTrue(bool.value()));
-    } else if (term instanceof IntTerm number) {
-      return new Value.Int(number(number));
-    } else if (term instanceof NameLiteral literal) {
-      return Value.of(literal.name());
-    } else if (term instanceof Atom atom) {
-      return Value.of(Universe.nameOf(model.eval(atom.value(), true)));
-    } else if (term instanceof Term.Choice choice) {
-      return of(isTrue(choice.condition()) ? choice.yes() : choice.no());
-    } else if (term instanceof Term.Union union) {
-      return of(isTrue(union.hasName()) ? union.name() : union.other());
-    } else if (term instanceof Tuple tuple) {
-      return Value.seqOf(tuple.parts().stream().map(this::of).toList());
-    } else if (term instanceof Sequence sequence) {
-      long length = number(new IntTerm(sequence.length())).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
-      return length > MAX_LENGTH ? new Value.Unserializable("a sequence of " + length) : Value.seqOf(
-          LongStream.rangeClosed(1, length).mapToObj(i -> of(sequence.at().apply(new IntTerm(logic.z3.mkInt(i)))))
-              .toList());
-    } else if (term instanceof RecordTerm record) {
-      Map<String, Value> fields = new LinkedHashMap<>();
-      record.fields().forEach((name, field) -> {
-        if (isTrue(field.present())) {
-          fields.put(name, of(field.value()));
-        }
-      });
-      return Value.recOf(fields);
-    } else if (term instanceof SetTerm set) {
-      return elements(set).map(all -> Value.setOf(all.stream().map(this::of).toList()))
-          .orElseGet(() -> new Value.Unserializable("a set"));
-    }
-    FunctionTerm function = (FunctionTerm) term;
-    return elements(function.domain()).map(all -> function(function, all))
-        .orElseGet(() -> new Value.Unserializable("a function of many values"));
+    return switch (term) {
+      case BoolTerm bool -> Value.of(isTrue(bool.value()));
+      case IntTerm number -> new Value.Int(number(number));
+      case NameLiteral literal -> Value.of(literal.name());
+      case Atom atom -> Value.of(Universe.nameOf(model.eval(atom.value(), true)));
+      case Term.Choice choice -> of(isTrue(choice.condition()) ? choice.yes() : choice.no());
+      case Term.Union union -> of(isTrue(union.hasName()) ? union.name() : union.other());
+      case Tuple tuple -> Value.seqOf(tuple.parts().stream().map(this::of).toList());
+      case Sequence sequence -> {
+        long length = number(new IntTerm(sequence.length())).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+        yield length > MAX_LENGTH ? new Value.Unserializable("a sequence of " + length) : Value.seqOf(
+            LongStream.rangeClosed(1, length).mapToObj(i -> of(sequence.at().apply(new IntTerm(logic.z3.mkInt(i)))))
+                .toList());
+      }
+      case RecordTerm record -> {
+        Map<String, Value> fields = new LinkedHashMap<>();
+        record.fields().forEach((name, field) -> {
+          if (isTrue(field.present())) {
+            fields.put(name, of(field.value()));
+          }
+        });
+        yield Value.recOf(fields);
+      }
+      case SetTerm set ->
+          elements(set).map(all -> Value.setOf(all.stream().map(this::of).toList()))
+              .orElseGet(() -> new Value.Unserializable("a set"));
+      case FunctionTerm function ->
+          elements(function.domain()).map(all -> function(function, all))
+              .orElseGet(() -> new Value.Unserializable("a function of many values"));
+    };
   }
 
   /** Returns the value of a constant. An operator is returned as a table of its results. */
@@ -204,21 +200,22 @@ final class ModelReader {
 
   /** Enumerates a type's values, using only the given integers. Returns empty if there are too many values. */
   private Optional<List<Term>> all(Type type, Set<BigInteger> numbers) {
-    if (type == Type.Basic.INTEGER) {
-      return Optional.of(numbers.stream().<Term>map(number -> new IntTerm(logic.z3.mkInt(number.toString()))).toList());
-    } else if (type instanceof Type.Tuple tuple) {
-      List<Optional<List<Term>>> parts = tuple.parts().stream().map(part -> all(part, numbers)).toList();
-      return product(parts).map(all -> all.stream().<Term>map(Tuple::new).toList());
-    } else if (type instanceof Type.RecordOf record) {
-      return records(record, numbers);
-    } else if (type instanceof Type.Union union) {
-      return all(union.name(), numbers)
-          .flatMap(names -> all(union.other(), numbers)
-              .map(others -> Stream.concat(names.stream(), others.stream()).toList()));
-    } else if (type instanceof Type.SetOf set) {
-      return all(set.element(), numbers).filter(all -> all.size() <= MAX_BASE_SET_SIZE).map(this::subsets);
-    }
-    return logic.elements(type);
+    return switch (type) {
+      case Type.Basic.INTEGER ->
+          Optional.of(numbers.stream().<Term>map(number -> new IntTerm(logic.z3.mkInt(number.toString()))).toList());
+      case Type.Tuple tuple -> {
+        List<Optional<List<Term>>> parts = tuple.parts().stream().map(part -> all(part, numbers)).toList();
+        yield product(parts).map(all -> all.stream().<Term>map(Tuple::new).toList());
+      }
+      case Type.RecordOf record -> records(record, numbers);
+      case Type.Union union ->
+          all(union.name(), numbers)
+              .flatMap(names -> all(union.other(), numbers)
+                  .map(others -> Stream.concat(names.stream(), others.stream()).toList()));
+      case Type.SetOf set ->
+          all(set.element(), numbers).filter(all -> all.size() <= MAX_BASE_SET_SIZE).map(this::subsets);
+      default -> logic.elements(type);
+    };
   }
 
   private Optional<List<Term>> records(Type.RecordOf type, Set<BigInteger> numbers) {

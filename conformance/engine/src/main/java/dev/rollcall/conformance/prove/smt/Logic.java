@@ -167,15 +167,15 @@ public final class Logic extends Connectives {
 
   /** Returns all values of a type, or empty if they cannot be enumerated. */
   public Optional<List<Term>> elements(Type type) {
-    if (type == Basic.BOOLEAN) {
-      return Optional.of(List.of(new BoolTerm(yes), new BoolTerm(no)));
-    } else if (type == Basic.ANY) {
-      return Optional.of(List.of());
-    } else if (type == Basic.LITERAL) {
-      return elements(atoms(STRINGS));
-    }
-    return type instanceof Type.Atom atom ? universe.elements(atom.sort())
-        .map(few -> few.stream().<Term>map(value -> new Atom(value, atom.sort())).toList()) : Optional.empty();
+    return switch (type) {
+      case Basic.BOOLEAN -> Optional.of(List.of(new BoolTerm(yes), new BoolTerm(no)));
+      case Basic.ANY -> Optional.of(List.of());
+      case Basic.LITERAL -> elements(atoms(STRINGS));
+      case Type.Atom atom ->
+          universe.elements(atom.sort())
+              .map(few -> few.stream().<Term>map(value -> new Atom(value, atom.sort())).toList());
+      default -> Optional.empty();
+    };
   }
 
   /** Records a fact about an auxiliary term. Proofs assume all such facts. */
@@ -379,31 +379,27 @@ public final class Logic extends Connectives {
   }
 
   public Type typeOf(Term term) {
-    if (term instanceof BoolTerm) {
-      return Basic.BOOLEAN;
-    } else if (term instanceof IntTerm) {
-      return Basic.INTEGER;
-    } else if (term instanceof Atom atom) {
-      return new Type.Atom(atom.sort());
-    } else if (term instanceof Tuple tuple) {
-      return new Type.Tuple(tuple.parts().stream().map(this::typeOf).toList());
-    } else if (term instanceof RecordTerm record) {
-      SortedMap<String, Type> types = new TreeMap<>();
-      record.fields().forEach((name, field) -> types.put(name, typeOf(field.value())));
-      return new Type.RecordOf(types, record.fields().entrySet().stream()
-          .filter(entry -> !entry.getValue().present().equals(yes)).map(Map.Entry::getKey).toList());
-    } else if (term instanceof Sequence sequence) {
-      return new Type.Sequence(sequence.element());
-    } else if (term instanceof SetTerm set) {
-      return new Type.SetOf(set.element(), set.isFinite());
-    } else if (term instanceof Union union) {
-      return new Type.Union(typeOf(union.name()), typeOf(union.other()));
-    } else if (term instanceof FunctionTerm function) {
-      Type from = function.domain().element();
-      return new Type.Function(from, from == Basic.ANY ? Basic.ANY
-          : typeOf(function.at().apply(sample(from))), function.domain());
-    }
-    return Basic.LITERAL;
+    return switch (term) {
+      case BoolTerm _ -> Basic.BOOLEAN;
+      case IntTerm _ -> Basic.INTEGER;
+      case Atom atom -> new Type.Atom(atom.sort());
+      case Tuple tuple -> new Type.Tuple(tuple.parts().stream().map(this::typeOf).toList());
+      case RecordTerm record -> {
+        SortedMap<String, Type> types = new TreeMap<>();
+        record.fields().forEach((name, field) -> types.put(name, typeOf(field.value())));
+        yield new Type.RecordOf(types, record.fields().entrySet().stream()
+            .filter(entry -> !entry.getValue().present().equals(yes)).map(Map.Entry::getKey).toList());
+      }
+      case Sequence sequence -> new Type.Sequence(sequence.element());
+      case SetTerm set -> new Type.SetOf(set.element(), set.isFinite());
+      case Union union -> new Type.Union(typeOf(union.name()), typeOf(union.other()));
+      case FunctionTerm function -> {
+        Type from = function.domain().element();
+        yield new Type.Function(from, from == Basic.ANY ? Basic.ANY
+            : typeOf(function.at().apply(sample(from))), function.domain());
+      }
+      default -> Basic.LITERAL;
+    };
   }
 
   /** Returns a formula that is true if the term has the given type. */

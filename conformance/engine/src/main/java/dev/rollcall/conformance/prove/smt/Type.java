@@ -114,27 +114,25 @@ public sealed interface Type {
    * @throws Untranslatable if the value has no supported type
    */
   static Type of(Value value, List<Value.Set> sets) {
-    if (value instanceof Value.Int) {
-      return Basic.INTEGER;
-    } else if (value instanceof Value.Bool) {
-      return Basic.BOOLEAN;
-    } else if (value instanceof Value.Str) {
-      return Basic.LITERAL;
-    } else if (value instanceof Value.Set set) {
-      return new SetOf(ofAll(set.elements(), sets), true);
-    } else if (value instanceof Value.Seq sequence) {
-      List<Type> parts = sequence.elements().stream().map(part -> of(part, sets)).toList();
-      return parts.stream().distinct().count() == 1 && sets.contains(Value.setOf(value.asFunction().keySet()))
-          ? new Sequence(parts.get(0)) : new Tuple(parts);
-    } else if (value instanceof Value.Rec
-        && sets.stream().noneMatch(set -> value.asFunction().keySet().stream().allMatch(set::contains))) {
-      SortedMap<String, Type> types = new TreeMap<>();
-      value.asFunction().forEach((name, field) -> types.put(name.toString(), of(field, sets)));
-      return new RecordOf(types, List.of());
-    } else if (value instanceof Value.Fun || value instanceof Value.Rec) {
-      return new Function(ofAll(value.asFunction().keySet(), sets), ofAll(value.parts(), sets), null);
-    }
-    throw new Untranslatable("uses the value " + value);
+    return switch (value) {
+      case Value.Int _ -> Basic.INTEGER;
+      case Value.Bool _ -> Basic.BOOLEAN;
+      case Value.Str _ -> Basic.LITERAL;
+      case Value.Set set -> new SetOf(ofAll(set.elements(), sets), true);
+      case Value.Seq sequence -> {
+        List<Type> parts = sequence.elements().stream().map(part -> of(part, sets)).toList();
+        yield parts.stream().distinct().count() == 1 && sets.contains(Value.setOf(value.asFunction().keySet()))
+            ? new Sequence(parts.get(0)) : new Tuple(parts);
+      }
+      case Value.Rec _ when sets.stream()
+          .noneMatch(set -> value.asFunction().keySet().stream().allMatch(set::contains)) -> {
+        SortedMap<String, Type> types = new TreeMap<>();
+        value.asFunction().forEach((name, field) -> types.put(name.toString(), of(field, sets)));
+        yield new RecordOf(types, List.of());
+      }
+      case Value.Unserializable _ -> throw new Untranslatable("uses the value " + value);
+      default -> new Function(ofAll(value.asFunction().keySet(), sets), ofAll(value.parts(), sets), null);
+    };
   }
 
   private static Type ofAll(Collection<Value> values, List<Value.Set> sets) {

@@ -130,14 +130,13 @@ public record ProofGoal(String property, Kind kind, Expression formula, Expressi
 
   /** Splits a formula into conjuncts, looking through definitions, instances and universal quantifiers. */
   public static Stream<Expression> conjuncts(Expression formula, Scope scope) {
-    if (formula instanceof Apply apply && isConjunction(apply)) {
-      return apply.args().stream().flatMap(part -> conjuncts(part, scope));
-    } else if (formula instanceof Apply all && isForAll(all)) {
-      return conjuncts(all.args().get(0), scope).map(part -> within(all, part));
-    } else if (formula instanceof Instance instance) {
-      return conjuncts(instance.body(), Scope.with(scope, instance.substitutes())).map(part -> within(instance, part));
-    }
-    return formula instanceof Use use && use.args().isEmpty() && isDefinition(use, scope)
-        ? conjuncts(use.symbol().body(), scope) : Stream.of(formula);
+    return switch (formula) {
+      case Apply apply when isConjunction(apply) -> apply.args().stream().flatMap(part -> conjuncts(part, scope));
+      case Apply all when isForAll(all) -> conjuncts(all.args().get(0), scope).map(part -> within(all, part));
+      case Instance instance ->
+          conjuncts(instance.body(), Scope.with(scope, instance.substitutes())).map(part -> within(instance, part));
+      case Use use when use.args().isEmpty() && isDefinition(use, scope) -> conjuncts(use.symbol().body(), scope);
+      default -> Stream.of(formula);
+    };
   }
 }

@@ -117,25 +117,21 @@ public final class Translator {
   }
 
   public Term value(Expression expression, Scope scope, Valuation state) {
-    if (expression instanceof Literal literal) {
-      return literal(literal.value());
-    } else if (expression instanceof Use use) {
-      return applied(use.symbol(), use.args(), scope, scope, state);
-    } else if (expression instanceof Instance instance) {
-      return value(instance.body(), Scope.with(scope, instance.substitutes()), state);
-    }
-    return new Evaluation((Apply) expression, scope, state).value();
+    return switch (expression) {
+      case Literal literal -> literal(literal.value());
+      case Use use -> applied(use.symbol(), use.args(), scope, scope, state);
+      case Instance instance -> value(instance.body(), Scope.with(scope, instance.substitutes()), state);
+      case Apply apply -> new Evaluation(apply, scope, state).value();
+    };
   }
 
   private Term literal(Value value) {
-    if (value instanceof Value.Int number) {
-      return new IntTerm(logic.z3.mkInt(number.value().toString()));
-    } else if (value instanceof Value.Bool bool) {
-      return new BoolTerm(bool.value() ? logic.yes : logic.no);
-    } else if (value instanceof Value.Str literal) {
-      return new NameLiteral(literal.value());
-    }
-    throw new Untranslatable("uses the value " + value + " of the configuration");
+    return switch (value) {
+      case Value.Int number -> new IntTerm(logic.z3.mkInt(number.value().toString()));
+      case Value.Bool bool -> new BoolTerm(bool.value() ? logic.yes : logic.no);
+      case Value.Str literal -> new NameLiteral(literal.value());
+      default -> throw new Untranslatable("uses the value " + value + " of the configuration");
+    };
   }
 
   /** Translates a use of a symbol. The symbol is resolved in {@code scope}, and its arguments in the caller's scope. */
@@ -353,7 +349,7 @@ public final class Translator {
 
     private Term caseFrom(int i) {
       List<Expression> pair = ((Apply) apply.args().get(i)).args();
-      Supplier<Term> value = () -> Translator.this.value(pair.get(pair.size() - 1), scope, state);
+      Supplier<Term> value = () -> Translator.this.value(pair.getLast(), scope, state);
       // If no arm is true, the value of the CASE is unspecified.
       return pair.size() == 1 ? value.get() : ite(Translator.this.bool(pair.get(0), scope, state), value,
           () -> i < apply.args().size() - 1 ? caseFrom(i + 1)

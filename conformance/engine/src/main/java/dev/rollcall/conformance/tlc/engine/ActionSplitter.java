@@ -179,16 +179,13 @@ final class ActionSplitter {
    * @param around adds the conjuncts that surround the subformula to each action found in it
    */
   private Part part(SemanticNode formula, OpDefNode name, UnaryOperator<SemanticNode> around) {
-    if (formula instanceof LetInNode let) {
-      return part(let.getBody(), name, around);
-    } else if (formula instanceof LabelNode label) {
-      return part(label.getBody(), name, around);
-    } else if (formula instanceof SubstInNode instance) {
-      return instance(instance.getSubsts(), part(instance.getBody(), name, around));
-    } else if (formula instanceof OpApplNode application) {
-      return application(application, name, around);
-    }
-    return leaf(around.apply(formula), name);
+    return switch (formula) {
+      case LetInNode let -> part(let.getBody(), name, around);
+      case LabelNode label -> part(label.getBody(), name, around);
+      case SubstInNode instance -> instance(instance.getSubsts(), part(instance.getBody(), name, around));
+      case OpApplNode application -> application(application, name, around);
+      default -> leaf(around.apply(formula), name);
+    };
   }
 
   private Part application(OpApplNode formula, OpDefNode name, UnaryOperator<SemanticNode> around) {

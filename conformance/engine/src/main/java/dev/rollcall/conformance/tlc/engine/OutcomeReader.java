@@ -93,27 +93,29 @@ public final class OutcomeReader {
   private Outcome violated(Message message) {
     String name = message.parameter(0);
     int code = message.code();
-    if (code == EC.TLC_ASSUMPTION_FALSE) {
-      return new Violated(Kind.ASSUMPTION, name, Counterexample.of(List.of()));
-    } else if (code == EC.TLC_DEADLOCK_REACHED) {
-      return new Violated(Kind.DEADLOCK, "Deadlock", finite(shown((a, b) -> true)));
-    } else if (code == EC.TLC_TEMPORAL_PROPERTY_VIOLATED) {
-      return temporal();
-    } else if (code == EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR) {
-      List<TLCState> states = violating(violates(spec.tool().getImpliedActions()));
-      Counterexample trace = finite(states);
-      int index = firstOf(spec.tool().getImpliedActNames(), name, i -> states.size() < 2 || !spec.tool().isValid(
-          spec.tool().getImpliedActions()[i], states.get(states.size() - 2), states.get(states.size() - 1)));
-      return named(Kind.ACTION_PROPERTY, name, index, PropertyFormulas::actions, trace);
-    } else if (code == EC.TLC_PROPERTY_VIOLATED_INITIAL) {
-      List<TLCState> states = initial();
-      Counterexample trace = finite(states);
-      int index = firstOf(spec.tool().getImpliedInitNames(), name,
-          i -> states.isEmpty() || !spec.tool().isValid(spec.tool().getImpliedInits()[i], states.get(0)));
-      return named(Kind.INVARIANT, name, index, PropertyFormulas::inits, trace);
-    }
-    boolean atStart = code == EC.TLC_INVARIANT_VIOLATED_INITIAL;
-    return invariant(name, finite(atStart ? initial() : violating(breaksInvariant())));
+    return switch (code) {
+      case EC.TLC_ASSUMPTION_FALSE -> new Violated(Kind.ASSUMPTION, name, Counterexample.of(List.of()));
+      case EC.TLC_DEADLOCK_REACHED -> new Violated(Kind.DEADLOCK, "Deadlock", finite(shown((a, b) -> true)));
+      case EC.TLC_TEMPORAL_PROPERTY_VIOLATED -> temporal();
+      case EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR -> {
+        List<TLCState> states = violating(violates(spec.tool().getImpliedActions()));
+        Counterexample trace = finite(states);
+        int index = firstOf(spec.tool().getImpliedActNames(), name, i -> states.size() < 2 || !spec.tool().isValid(
+            spec.tool().getImpliedActions()[i], states.get(states.size() - 2), states.getLast()));
+        yield named(Kind.ACTION_PROPERTY, name, index, PropertyFormulas::actions, trace);
+      }
+      case EC.TLC_PROPERTY_VIOLATED_INITIAL -> {
+        List<TLCState> states = initial();
+        Counterexample trace = finite(states);
+        int index = firstOf(spec.tool().getImpliedInitNames(), name,
+            i -> states.isEmpty() || !spec.tool().isValid(spec.tool().getImpliedInits()[i], states.get(0)));
+        yield named(Kind.INVARIANT, name, index, PropertyFormulas::inits, trace);
+      }
+      default -> {
+        boolean atStart = code == EC.TLC_INVARIANT_VIOLATED_INITIAL;
+        yield invariant(name, finite(atStart ? initial() : violating(breaksInvariant())));
+      }
+    };
   }
 
   /**
@@ -243,7 +245,7 @@ public final class OutcomeReader {
     }
     CallStackTool tool = new CallStackTool(spec.tool());
     try {
-      Arrays.stream(tool.getInvariants()).forEach(invariant -> tool.isValid(invariant, states.get(states.size() - 1)));
+      Arrays.stream(tool.getInvariants()).forEach(invariant -> tool.isValid(invariant, states.getLast()));
       return Optional.empty();
     } catch (RuntimeException | StackOverflowError e) {
       return error.contains(SpecErrors.message(e)) ? Optional.of(tool.toString()) : Optional.empty();
@@ -280,7 +282,7 @@ public final class OutcomeReader {
   private List<TLCState> violating(BiPredicate<TLCState, TLCState> violates) {
     List<TLCState> states = new ArrayList<>(recorder.states());
     errorState.get()
-        .filter(last -> !states.isEmpty() && last.fingerPrint() != states.get(states.size() - 1).fingerPrint())
+        .filter(last -> !states.isEmpty() && last.fingerPrint() != states.getLast().fingerPrint())
         .ifPresent(states::add);
     return traces.follow(states, violates);
   }
@@ -381,7 +383,7 @@ public final class OutcomeReader {
 
     Counterexample lasso(List<TLCState> states, OptionalInt loopStart, boolean stuttering) {
       Optional<ActionLabel> back = loopStart.isEmpty() ? Optional.empty()
-          : successor(states.get(states.size() - 1), states.get(loopStart.getAsInt()), (a, b) -> true).label;
+          : successor(states.getLast(), states.get(loopStart.getAsInt()), (a, b) -> true).label;
       return new Counterexample(label(states), loopStart, stuttering, back);
     }
 

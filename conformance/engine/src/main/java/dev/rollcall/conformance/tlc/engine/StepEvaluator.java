@@ -96,25 +96,25 @@ final class StepEvaluator {
   }
 
   private String text(Value value) {
-    if (value instanceof Value.Str name) {
-      String string = name.value().replaceFirst("(?s)^\"(.*)\"$", "$1");
-      return modelValues.contains(name.value()) ? "RollcallName" + modelValues.indexOf(name.value())
-          : '"' + string.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
-    } else if (value instanceof Value.Int number && number.value().signum() < 0) {
-      return "RollcallIntegers!-(0, " + number.value().negate() + ")";
-    } else if (value instanceof Value.Set set) {
-      return "{" + text(set.elements()) + "}";
-    } else if (value instanceof Value.Seq sequence) {
-      return "<<" + text(sequence.elements()) + ">>";
-    } else if (value instanceof Value.Rec record) {
-      return record.fields().entrySet().stream().map(field -> field.getKey() + " |-> " + text(field.getValue()))
-          .collect(Collectors.joining(", ", "[", "]"));
-    } else if (value instanceof Value.Fun function) {
-      return function.entries().entrySet().stream()
-          .map(entry -> "RollcallTLC!:>(" + text(List.of(entry.getKey(), entry.getValue())) + ")")
-          .reduce((left, right) -> "RollcallTLC!@@(" + left + ", " + right + ")").orElse("<<>>");
-    }
-    return value.toString();
+    return switch (value) {
+      case Value.Str name -> {
+        String string = name.value().replaceFirst("(?s)^\"(.*)\"$", "$1");
+        yield modelValues.contains(name.value()) ? "RollcallName" + modelValues.indexOf(name.value())
+            : '"' + string.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+      }
+      case Value.Int number when number.value().signum() < 0 ->
+          "RollcallIntegers!-(0, " + number.value().negate() + ")";
+      case Value.Set set -> "{" + text(set.elements()) + "}";
+      case Value.Seq sequence -> "<<" + text(sequence.elements()) + ">>";
+      case Value.Rec record ->
+          record.fields().entrySet().stream().map(field -> field.getKey() + " |-> " + text(field.getValue()))
+              .collect(Collectors.joining(", ", "[", "]"));
+      case Value.Fun function ->
+          function.entries().entrySet().stream()
+              .map(entry -> "RollcallTLC!:>(" + text(List.of(entry.getKey(), entry.getValue())) + ")")
+              .reduce((left, right) -> "RollcallTLC!@@(" + left + ", " + right + ")").orElse("<<>>");
+      default -> value.toString();
+    };
   }
 
   private String text(Collection<Value> values) {

@@ -256,33 +256,31 @@ final class TreeReader {
 
   private Expression read(SemanticNode node) {
     Place at = place(node);
-    if (node instanceof OpApplNode use) {
+    return switch (node) {
       // SANY wraps a subexpression that is selected by name, such as Theorem!2, in $Nop.
-      return use.getOperator().getName().toString().equals("$Nop") ? read(use.getArgs()[0]) : read(use, at);
-    } else if (node instanceof LetInNode let) {
-      return read(let.getBody());
-    } else if (node instanceof LabelNode label) {
-      return read(label.getBody());
-    } else if (node instanceof NumeralNode number) {
-      return new Literal(number.bigVal() == null ? Value.of(number.val()) : Value.of(number.bigVal()), at);
-    } else if (node instanceof StringNode string) {
-      return new Literal(string(string.getRep().toString()), at);
-    } else if (node instanceof AtNode former) {
-      return new Use(formerValues.computeIfAbsent(former.getExceptComponentRef(),
-          clause -> new Symbol("@", Symbol.Kind.BOUND)), List.of(), at);
-    } else if (node instanceof OpArgNode operator) {
-      return argument(operator.getOp(), at);
-    } else if (node instanceof SubstInNode instance) {
-      Map<Symbol, Expression> substitutes = new LinkedHashMap<>();
-      for (Subst substitute : instance.getSubsts()) {
-        substitutes.put(symbol(substitute.getOp()), read(substitute.getExpr()));
+      case OpApplNode use ->
+          use.getOperator().getName().toString().equals("$Nop") ? read(use.getArgs()[0]) : read(use, at);
+      case LetInNode let -> read(let.getBody());
+      case LabelNode label -> read(label.getBody());
+      case NumeralNode number ->
+          new Literal(number.bigVal() == null ? Value.of(number.val()) : Value.of(number.bigVal()), at);
+      case StringNode string -> new Literal(string(string.getRep().toString()), at);
+      case AtNode former ->
+          new Use(formerValues.computeIfAbsent(former.getExceptComponentRef(),
+              clause -> new Symbol("@", Symbol.Kind.BOUND)), List.of(), at);
+      case OpArgNode operator -> argument(operator.getOp(), at);
+      case SubstInNode instance -> {
+        Map<Symbol, Expression> substitutes = new LinkedHashMap<>();
+        for (Subst substitute : instance.getSubsts()) {
+          substitutes.put(symbol(substitute.getOp()), read(substitute.getExpr()));
+        }
+        yield new Instance(substitutes, read(instance.getBody()), at);
       }
-      return new Instance(substitutes, read(instance.getBody()), at);
-    }
-    return opaque(node instanceof DecimalNode ? "the decimal number " + node
-        : node instanceof AssumeProveNode ? "ASSUME ... PROVE"
-            : node instanceof APSubstInNode ? "a theorem of an instance" : node.getClass().getSimpleName(),
-        at);
+      case DecimalNode _ -> opaque("the decimal number " + node, at);
+      case AssumeProveNode _ -> opaque("ASSUME ... PROVE", at);
+      case APSubstInNode _ -> opaque("a theorem of an instance", at);
+      default -> opaque(node.getClass().getSimpleName(), at);
+    };
   }
 
   /**

@@ -93,14 +93,13 @@ final class ValueConverter {
 
   /** Returns the canonical instance of a scalar value, or null for a compound value. */
   private static Value atom(IValue value) {
-    if (value instanceof IntValue number) {
-      return ATOMS.computeIfAbsent(number.val, key -> Value.of((long) number.val));
-    } else if (value instanceof BoolValue bool) {
-      return Value.of(bool.val);
-    } else if (value instanceof StringValue string) {
-      return text(string.val);
-    }
-    return value instanceof ModelValue model ? text(model.val) : null;
+    return switch (value) {
+      case IntValue number -> ATOMS.computeIfAbsent(number.val, key -> Value.of((long) number.val));
+      case BoolValue bool -> Value.of(bool.val);
+      case StringValue string -> text(string.val);
+      case ModelValue model -> text(model.val);
+      case null, default -> null;
+    };
   }
 
   private static Value text(UniqueString text) {
@@ -214,28 +213,28 @@ final class ValueConverter {
    * @throws IllegalArgumentException if TLC cannot represent the value
    */
   static tlc2.value.impl.Value build(Value value) {
-    if (value instanceof Value.Int number) {
-      if (number.value().bitLength() >= Integer.SIZE) {
-        throw new IllegalArgumentException("TLC has no numbers as large as " + number);
+    return switch (value) {
+      case Value.Int number -> {
+        if (number.value().bitLength() >= Integer.SIZE) {
+          throw new IllegalArgumentException("TLC has no numbers as large as " + number);
+        }
+        yield IntValue.gen(number.value().intValue());
       }
-      return IntValue.gen(number.value().intValue());
-    } else if (value instanceof Value.Bool bool) {
-      return bool.value() ? BoolValue.ValTrue : BoolValue.ValFalse;
-    } else if (value instanceof Value.Str text) {
-      return string(text.value());
-    } else if (value instanceof Value.Seq sequence) {
-      return new TupleValue(all(sequence.elements()));
-    } else if (value instanceof Value.Set set) {
-      return new SetEnumValue(all(set.elements()), false).normalize();
-    } else if (value instanceof Value.Rec record) {
-      List<String> names = List.copyOf(record.fields().keySet());
-      return function(names.stream().map(ValueConverter::string).toArray(tlc2.value.impl.Value[]::new),
-          record.fields().values());
-    } else if (value instanceof Value.Fun function) {
-      Map<Value, Value> entries = function.entries();
-      return function(all(entries.keySet()), entries.values());
-    }
-    throw new IllegalArgumentException("TLC has no value " + value);
+      case Value.Bool bool -> bool.value() ? BoolValue.ValTrue : BoolValue.ValFalse;
+      case Value.Str text -> string(text.value());
+      case Value.Seq sequence -> new TupleValue(all(sequence.elements()));
+      case Value.Set set -> new SetEnumValue(all(set.elements()), false).normalize();
+      case Value.Rec record -> {
+        List<String> names = List.copyOf(record.fields().keySet());
+        yield function(names.stream().map(ValueConverter::string).toArray(tlc2.value.impl.Value[]::new),
+            record.fields().values());
+      }
+      case Value.Fun function -> {
+        Map<Value, Value> entries = function.entries();
+        yield function(all(entries.keySet()), entries.values());
+      }
+      case Value.Unserializable _ -> throw new IllegalArgumentException("TLC has no value " + value);
+    };
   }
 
   private static tlc2.value.impl.Value string(String text) {
