@@ -146,7 +146,7 @@ final class EntryCheck {
       } else if (count >= MAX_COUNTED) {
         return OptionalLong.empty();
       }
-      range = new KeyRange(read.get(read.size() - 1).key().successor(), range.end());
+      range = new KeyRange(read.getLast().key().successor(), range.end());
     }
   }
 

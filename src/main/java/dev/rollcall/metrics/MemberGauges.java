@@ -133,7 +133,7 @@ final class MemberGauges {
   /** Reads a value from the most recently started member; NaN if all have been closed. */
   private Number read(Function<ClusterMember, Number> value) {
     List<ClusterMember> now = List.copyOf(members);
-    return now.isEmpty() ? Double.NaN : value.apply(now.get(now.size() - 1));
+    return now.isEmpty() ? Double.NaN : value.apply(now.getLast());
   }
 
   private static int oneIf(boolean yes) {

@@ -103,7 +103,7 @@ public final class WaitQueues {
           .forEach(each -> transaction.clear(each.key));
       transaction.tryCommit();
       return entries.size() < CLEANUP_BATCH ? Optional.empty()
-          : Optional.of(new KeyRange(entries.get(entries.size() - 1).key().successor(), range.end()));
+          : Optional.of(new KeyRange(entries.getLast().key().successor(), range.end()));
     }
   }
 

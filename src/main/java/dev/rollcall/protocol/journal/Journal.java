@@ -97,7 +97,7 @@ public final class Journal {
       expired = expired(transaction.snapshot().getRange(journal, MAX_REMOVED, false), nowMillis);
     }
     if (!expired.isEmpty()) {
-      Bytes last = expired.get(expired.size() - 1);
+      Bytes last = expired.getLast();
       transaction.clearRange(new KeyRange(journal.begin(), last.successor()));
     }
   }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a task poll when a store watch fires. Watches can fire spuriously, and they fail at once if the client is at
@@ -19,7 +20,7 @@ public final class WatchSignal {
   private final Runnable wake;
   private final Backoff idleBackoff;
   private final AtomicBoolean isRaised = new AtomicBoolean();
-  private final AtomicReference<Throwable> failed = new AtomicReference<>();
+  private final AtomicReference<@Nullable Throwable> failed = new AtomicReference<>();
   private boolean pollsAfterSignal;
   private long polledNanos;
   private Duration pause = Duration.ZERO;

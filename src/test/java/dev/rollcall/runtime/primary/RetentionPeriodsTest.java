@@ -45,7 +45,7 @@ class RetentionPeriodsTest {
   private int primaries;
   private Duration now = Duration.ZERO;
 
-  private enum Data { FAILED_RECORD, LEFTOVERS, ELECTION }
+  enum Data { FAILED_RECORD, LEFTOVERS, ELECTION }
 
   @BeforeEach
   void startFirstPrimary() {

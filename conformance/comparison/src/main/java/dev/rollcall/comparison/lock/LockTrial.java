@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /** Runs the lock workloads. All clients share this process, so it can detect two holders of one lock. */
-@SuppressWarnings("try")
 public final class LockTrial {
   private static final int CLIENTS = 4;
   private static final int THREADS = 64;
@@ -63,7 +62,7 @@ public final class LockTrial {
   private double acquireFreeLock() throws Exception {
     long start = System.nanoTime();
     double millis;
-    try (AutoCloseable held = clients.get(0).acquire("free")) {
+    try (var _ = clients.get(0).acquire("free")) {
       millis = (System.nanoTime() - start) / 1e6;
     }
     Thread.sleep(Math.max(100, Math.round(2 * millis))); // Each acquisition finds the store idle.
@@ -71,7 +70,7 @@ public final class LockTrial {
   }
 
   private void takeTurn(LockClient client) throws Exception {
-    try (AutoCloseable held = client.acquire("shared")) {
+    try (var _ = client.acquire("shared")) {
       if (holders.incrementAndGet() > 1) {
         overlaps.incrementAndGet();
       }

@@ -58,7 +58,7 @@ final class Team {
   }
 
   PeerResult result(Duration roundTrip) {
-    return results.computeIfAbsent(roundTrip, unused -> new PeerResult(peer, server.version()));
+    return results.computeIfAbsent(roundTrip, _ -> new PeerResult(peer, server.version()));
   }
 
   /** Returns a generous timeout for an event that takes about one lease duration on an unloaded machine. */

@@ -146,8 +146,8 @@ final class ObjectInspector {
     steps.add(null);
     Object seen =
         shape.contents != null && shape.names.isEmpty() ? contents(object, shape) : fields(object, shape);
-    steps.remove(steps.size() - 1);
-    ancestors.remove(ancestors.size() - 1);
+    steps.removeLast();
+    ancestors.removeLast();
     return seen;
   }
 

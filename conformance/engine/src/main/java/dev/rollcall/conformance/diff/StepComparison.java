@@ -31,7 +31,7 @@ final class StepComparison {
    */
   record OneSided(boolean isNew, List<TraceState> trace) {
     String action() {
-      return trace.get(trace.size() - 1).action();
+      return trace.getLast().action();
     }
   }
 

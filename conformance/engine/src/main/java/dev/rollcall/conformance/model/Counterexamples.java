@@ -76,7 +76,7 @@ public final class Counterexamples {
     List<String> lines = new ArrayList<>();
     if (counterexample.stuttering()) {
       lines.add("then it stutters forever in this state:");
-      values(steps.get(steps.size() - 1), any -> true).forEach(value -> lines.add("  " + value));
+      values(steps.getLast(), any -> true).forEach(value -> lines.add("  " + value));
     } else if (counterexample.loopStart().isPresent()) {
       lines.add("then back to state " + counterexample.loopStart().getAsInt()
           + counterexample.loopLabel().map(label -> " by " + label.step()).orElse(""));

@@ -109,7 +109,7 @@ final class CounterexampleSearch {
 
   /** Returns the over-approximated expressions in a step's guards, its assignments and the selected proof goals. */
   private static Map<Place, String> abstractions(Encoding encoding, Step step, Predicate<ProofGoal> goals) {
-    Map<Place, String> all = new TreeMap<>(Comparator.comparing(Place::module).thenComparing(Place::line));
+    Map<Place, String> all = new TreeMap<>(Comparator.comparing(Place::module).thenComparingInt(Place::line));
     encoding.obligations(step, goals).forEach(obligation -> all.putAll(encoding.abstractions(step, obligation)));
     step.values().forEach((variable, value) -> {
       try {

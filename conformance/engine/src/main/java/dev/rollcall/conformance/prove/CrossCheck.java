@@ -160,7 +160,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
       return start + "the translation for Z3 excludes " + translation.dropped()
           + "\nThat is an error in the prover: please report it, and check the model with TLC instead.";
     } else if (outcome instanceof Outcome.Violated) {
-      return start + (instances.isEmpty() ? "" : "with " + instances.get(instances.size() - 1).constants() + ", ")
+      return start + (instances.isEmpty() ? "" : "with " + instances.getLast().constants() + ", ")
           + "TLC finds that " + ModelCheck.describe(outcome);
     } else if (outcome instanceof Outcome.SpecError) {
       String error = ModelCheck.describe(outcome);

@@ -206,7 +206,7 @@ final class TranslationCheck {
    * then all others, since TLC may name the action differently.
    */
   private Status check(List<TraceState> sample) {
-    TraceState last = sample.get(sample.size() - 1);
+    TraceState last = sample.getLast();
     Status result = Status.UNSATISFIABLE;
     for (Step step : (sample.size() == 1 ? encoding.initial : encoding.steps).stream()
         .sorted(Comparator.comparing(step -> !step.name().equals(last.action()))).toList()) {

@@ -70,7 +70,7 @@ public final class LocalWorkers implements AutoCloseable {
   private static String lastLine(Path log) {
     try {
       List<String> lines = Files.readAllLines(log).stream().filter(line -> !line.isBlank()).toList();
-      return lines.isEmpty() ? "it printed no output" : lines.get(lines.size() - 1);
+      return lines.isEmpty() ? "it printed no output" : lines.getLast();
     } catch (IOException | UncheckedIOException e) {
       return "its output cannot be read";
     }

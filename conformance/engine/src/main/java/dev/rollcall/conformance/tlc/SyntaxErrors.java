@@ -148,7 +148,7 @@ public final class SyntaxErrors {
     return ConfigFile.tokens(text).stream().filter(token -> UNREADABLE_TOKEN.matcher(token.group()).matches())
         .findFirst().map(token -> {
           List<String> lines = (text.substring(0, token.start()) + "^").lines().toList();
-          return at(file, lines.size(), lines.get(lines.size() - 1).length(), unreadableToken(token.group()));
+          return at(file, lines.size(), lines.getLast().length(), unreadableToken(token.group()));
         });
   }
 

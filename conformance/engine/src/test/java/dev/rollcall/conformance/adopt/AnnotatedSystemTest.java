@@ -42,9 +42,9 @@ class AnnotatedSystemTest {
     return AnnotatedSystem.of(adapter).start(header(Map.of("Clients", CLIENTS)), first(Map.of()));
   }
 
-  private enum Mode { OPEN, SHUT }
+  enum Mode { OPEN, SHUT }
 
-  private record Pair(String left, int right) {}
+  record Pair(String left, int right) {}
 
   /** An adapter with one action for each way to report an outcome. */
   static class Machine {

@@ -125,7 +125,7 @@ class JdkClassesTest {
         constant(() -> OptionalInt.of(1000), OptionalInt.empty()),
         constant(() -> URI.create("a:b"), URI.create("a:c")),
         constant(() -> url("http://nowhere.invalid/a"), url("http://nowhere.invalid/b")),
-        constant(() -> new Locale("a"), Locale.ROOT),
+        constant(() -> Locale.of("a"), Locale.ROOT),
         constant(() -> Pattern.compile("a"), Pattern.compile("a", Pattern.LITERAL)),
         constant(() -> new UUID(1, 2), new UUID(1, 3)),
         constant(() -> Duration.ofSeconds(1), Duration.ZERO),
@@ -142,7 +142,7 @@ class JdkClassesTest {
 
   private static URL url(String text) {
     try {
-      return new URL(text);
+      return URI.create(text).toURL();
     } catch (MalformedURLException e) {
       throw new IllegalArgumentException(e);
     }

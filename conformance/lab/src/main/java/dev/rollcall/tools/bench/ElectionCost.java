@@ -98,7 +98,7 @@ public final class ElectionCost {
 
   private Duration kill() {
     pass(Duration.ofNanos(random.nextLong(CONFIG.leaseDuration().toNanos())));
-    FleetMember leader = fleet.members().stream().max(Comparator.comparing(this::count)).orElseThrow();
+    FleetMember leader = fleet.members().stream().max(Comparator.comparingLong(this::count)).orElseThrow();
     leader.crash();
     Duration took = awaitLeaders();
     leader.start();

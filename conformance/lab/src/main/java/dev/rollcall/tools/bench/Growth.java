@@ -138,10 +138,9 @@ public final class Growth {
     }
   }
 
-  @SuppressWarnings("try") // Only the cost of the lock is measured, so its holder does nothing.
   private void take(ClusterLock lock, int turns) {
     for (int turn = 0; turn < turns; turn++) {
-      try (ClusterLock.Held held = lock.acquire(ActorHosts.TIMEOUT)) {
+      try (var _ = lock.acquire(ActorHosts.TIMEOUT)) {
         acquired.increment();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -80,7 +80,7 @@ public final class GrowthCommand extends MeasuringCommand {
           scratch.name(),
           count(PROCESSORS, "processor"), lease, random.seed);
       List<Growth.Result> results = measure(scratch, sizes);
-      List<Growth.Ratio> ratios = results.get(results.size() - 1).over(results.get(0));
+      List<Growth.Ratio> ratios = results.getLast().over(results.get(0));
       print(results, ratios);
       Report report = new Report(scratch.name(), members, locks, lease, PROCESSORS, random.seed, results, ratios);
       return finish("growth.json", report, ratios.stream().allMatch(Growth.Ratio::isFine));

@@ -1,5 +1,6 @@
 package dev.rollcall.tools.bench;
 
+import com.google.errorprone.annotations.FormatMethod;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.tools.cli.Options;
@@ -50,6 +51,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
     return passed ? "ok  " : "FAIL";
   }
 
+  @FormatMethod
   static void printf(String format, Object... arguments) {
     System.out.printf(Locale.ROOT, format, arguments);
   }

@@ -166,7 +166,7 @@ public final class RecoverCommand extends MeasuringCommand {
         progress.done("");
       });
     }
-    failed.sort(Comparator.comparing(result -> result.schedule().seed()));
+    failed.sort(Comparator.comparingLong(result -> result.schedule().seed()));
     return results;
   }
 

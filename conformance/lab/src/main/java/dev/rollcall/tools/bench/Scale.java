@@ -93,11 +93,11 @@ public final class Scale {
      */
     public static Flatness of(List<Result> results) {
       List<Result> compared = results.stream().filter(result -> result.members >= MIN_COMPARED_SIZE)
-          .sorted(Comparator.comparing(Result::members)).toList();
+          .sorted(Comparator.comparingInt(Result::members)).toList();
       if (compared.size() < 2) {
         throw new IllegalArgumentException("need two clusters of " + MIN_COMPARED_SIZE + " members or more");
       }
-      return new Flatness(compared.get(0), compared.get(compared.size() - 1));
+      return new Flatness(compared.get(0), compared.getLast());
     }
 
     /** For each per-member cost, returns the ratio of the large cluster to the small cluster. */

@@ -239,7 +239,7 @@ public final class MembersStage implements SimulationStage {
     Optional<Run> schedule = runs.stream().filter(run -> !run.result().passed())
         .filter(run -> !namesRule || HEADLINE.contains(first(run).promise()))
         .min(Comparator.<Run>comparingInt(run -> rank(first(run).promise()))
-            .thenComparing(run -> run.schedule().entries().size()));
+            .thenComparingInt(run -> run.schedule().entries().size()));
     if (schedule.isPresent()) {
       shown.at(RESULTS, "show a violation, minimizing its schedule");
       return Optional.of(explain(schedule.get(), options) + others(first(schedule.get()).promise(), scenarios, runs));

@@ -24,7 +24,7 @@ final class ScenarioSearch {
   void advance(int seedsEach) {
     List<Outcome> outcomes = scenario.runVariants(build, firstSeed + runs, seedsEach);
     runs += outcomes.size();
-    failure = Optional.of(outcomes.get(outcomes.size() - 1)).filter(last -> last.failure().isPresent());
+    failure = Optional.of(outcomes.getLast()).filter(last -> last.failure().isPresent());
   }
 
   String name() {

@@ -40,7 +40,7 @@ class OptionRangeTest {
 
   private static final CommandLine LINE = Rollcall.commandLine().setExecutionStrategy(parsed -> ACCEPTED);
 
-  private record Run(int exit, String out, String err) {}
+  record Run(int exit, String out, String err) {}
 
   record Case(String command, OptionSpec option) {
     String name() {

@@ -60,7 +60,7 @@ public final class JournalTrace {
     TraceState step;
     try {
       List<TraceState> all = steps.next(event);
-      step = all.get(all.size() - 1);
+      step = all.getLast();
     } catch (EventNumbers.ContradictionException e) {
       step = new TraceState(0, event.action(), Map.of("p", Value.of(event.node().value())), Map.of());
     }

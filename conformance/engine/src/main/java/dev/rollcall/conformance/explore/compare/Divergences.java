@@ -17,7 +17,7 @@ public final class Divergences {
 
   /** Returns the states as a trace, with the model and the constants of the given header. */
   public static Trace trace(TraceHeader of, List<TraceState> states) {
-    List<String> variables = List.copyOf(states.get(states.size() - 1).vars().keySet());
+    List<String> variables = List.copyOf(states.getLast().vars().keySet());
     return new Trace(TraceHeader.of(of.module(), of.model(), "exploration", variables).withConstants(of.constants()),
         states);
   }

@@ -221,7 +221,7 @@ public final class StateTracker {
   private Observation diverged(PossibleStates from, Check check, Possible end, ActionInstance tried,
       Mismatch mismatch) {
     List<TraceState> states = end.behaviour();
-    TraceState last = states.get(states.size() - 1);
+    TraceState last = states.getLast();
     Mismatch noted = unobserved.isEmpty() ? mismatch
         : mismatch.withNote(states.size() == 1 && tried == null ? "Not observed: " + String.join(", ", unobserved) + "."
             : from.text(unobserved));

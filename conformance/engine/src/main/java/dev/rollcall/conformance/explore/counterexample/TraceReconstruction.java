@@ -35,7 +35,7 @@ public record TraceReconstruction(
       addPath(states, finding.in());
       finding.to().ifPresent(to -> addStep(states, finding.in(), finding.step().get(), to));
     }
-    TraceState last = states.get(states.size() - 1);
+    TraceState last = states.getLast();
     Diverged diverged = finding.step().isPresent() && finding.to().isEmpty()
         ? Diverged.trying(finding.step().get(), last, finding.mismatch())
         : Diverged.at(last, finding.mismatch());

@@ -213,7 +213,7 @@ public final class Frontier {
         states.add(step.state());
         snapshots.add(system.snapshot());
       }
-      return snapshots.get(snapshots.size() - 1);
+      return snapshots.getLast();
     }
 
     /** Returns the length of the common prefix of this path and the last replayed path: at least one state. */

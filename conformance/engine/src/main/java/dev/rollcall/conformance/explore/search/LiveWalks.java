@@ -172,7 +172,7 @@ public final class LiveWalks {
         }
         path.add(state(path.size(), step.action(), params, to));
         if (mismatch.isPresent()) {
-          return Optional.of(Diverged.at(path.get(path.size() - 1), noted(mismatch.get(), pass)));
+          return Optional.of(Diverged.at(path.getLast(), noted(mismatch.get(), pass)));
         }
         taken += pass.isFirst() ? 1 : 0;
         if (choice.isPresent() && choice.get().isExcluded()) {
@@ -201,7 +201,7 @@ public final class LiveWalks {
     }
     List<ActionInstance> all = disabled.computeIfAbsent(at.fingerprint(), any -> disabled(at, system));
     return pass.tryDisabled(all, step -> check.refuse(step, system.fingerprint(), at.values(), new RefusalCounts())
-        .map(mismatch -> Diverged.trying(step, path.get(path.size() - 1), noted(mismatch, pass))));
+        .map(mismatch -> Diverged.trying(step, path.getLast(), noted(mismatch, pass))));
   }
 
   private static List<ActionInstance> disabled(StateHandle at, SystemUnderTest system) {

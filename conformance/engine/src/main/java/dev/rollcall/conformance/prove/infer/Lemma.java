@@ -93,7 +93,7 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
     List<String> conclusions = new ArrayList<>();
     for (int literal : ordered) {
       Prefix.Application application = shape.prefix.application(literal);
-      boolean isPremise = !Prefix.isPositive(literal) && literal != ordered.get(ordered.size() - 1);
+      boolean isPremise = !Prefix.isPositive(literal) && literal != ordered.getLast();
       (isPremise ? premises : conclusions).add(application.atom().text(isPremise || Prefix.isPositive(literal),
           application.variables().stream().map(variables::get).toList()));
     }

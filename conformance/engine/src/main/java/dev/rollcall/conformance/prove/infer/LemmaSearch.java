@@ -46,7 +46,7 @@ final class LemmaSearch implements AutoCloseable {
       budget.report("translating for sets of size " + (inductions.size() + 1));
       inductions.add(inductionOfSize.apply(inductions.size() + 1));
     }
-    int greatest = shapes.get(shapes.size() - 1).size();
+    int greatest = shapes.getLast().size();
     for (int size : shapes.stream().map(Shape::size).distinct().toList()) {
       budget.report("trying lemmas up to size " + size + " of " + greatest);
       Optional<SortedSet<Lemma>> found =

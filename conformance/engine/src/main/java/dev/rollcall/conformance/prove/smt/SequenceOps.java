@@ -52,7 +52,7 @@ public final class SequenceOps {
     if (parts.isEmpty()) {
       throw new Untranslatable("takes an element of <<>>");
     }
-    Term value = parts.get(parts.size() - 1);
+    Term value = parts.getLast();
     for (int i = parts.size() - 1; i > 0; i--) {
       value = logic.ite(logic.equal(logic.number(index), logic.z3.mkInt(i)), parts.get(i - 1), value);
     }

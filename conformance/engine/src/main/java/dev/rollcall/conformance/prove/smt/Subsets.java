@@ -10,7 +10,6 @@ import dev.rollcall.conformance.prove.smt.Symbols.Name;
 import dev.rollcall.conformance.prove.smt.Term.Extent;
 import dev.rollcall.conformance.prove.smt.Term.SetTerm;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,7 +40,7 @@ public final class Subsets {
 
   private final Logic logic;
   private final Map<Type, SetSort> sorts = new LinkedHashMap<>();
-  private final Map<Shape, Definition> definitions = new LinkedHashMap<>();
+  private final SequencedMap<Shape, Definition> definitions = new LinkedHashMap<>();
   /**
    * The integer intervals with constant bounds. Z3 always gets their sizes, even if the spec never applies Cardinality
    * to them: a spec tests for a majority of {@code 1 .. N} by comparing with N directly.
@@ -223,9 +223,7 @@ public final class Subsets {
     Set<FuncDecl<?>> used = new HashSet<>();
     Stream.concat(formulas.stream(), facts.stream()).forEach(formula -> used.addAll(symbolsIn(formula)));
     // A set's definition refers only to sets defined earlier, so one backward pass finds all needed definitions.
-    List<Definition> all = new ArrayList<>(definitions.values());
-    Collections.reverse(all);
-    for (Definition definition : all) {
+    for (Definition definition : definitions.sequencedValues().reversed()) {
       if (used.contains(definition.symbol)) {
         facts.add(definition.fact);
         used.addAll(symbolsIn(definition.fact));

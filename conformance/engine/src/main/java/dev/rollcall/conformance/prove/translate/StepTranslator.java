@@ -324,7 +324,7 @@ public final class StepTranslator {
     for (Expression pair : formula.args()) {
       List<Expression> parts = ((Apply) pair).args();
       BoolExpr condition = parts.size() == 1 ? logic.yes : truth(parts.get(0), scope, step);
-      when(condition, others).forEach(at -> steps.addAll(steps(parts.get(parts.size() - 1), scope, at)));
+      when(condition, others).forEach(at -> steps.addAll(steps(parts.getLast(), scope, at)));
       if (condition.equals(logic.yes)) {
         return steps;
       }

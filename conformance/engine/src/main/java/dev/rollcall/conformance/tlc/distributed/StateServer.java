@@ -51,7 +51,7 @@ final class StateServer extends TLCServer {
   void queueInitial(ITool tool) throws CheckFailure {
     CheckFailure[] finding = new CheckFailure[1];
     tool.getInitStates(new IStateFunctor() {
-      /** Called for every initial state; the return value cannot stop TLC's enumeration. */
+      // Called for every initial state; the return value cannot stop TLC's enumeration.
       @Override
       public Object addElement(TLCState state) {
         try {

@@ -260,8 +260,7 @@ public final class ActionTable {
     // An inner variable shadows an outer one of the same name.
     Set<String> seen = new HashSet<>(params.keySet());
     inner.removeIf(name -> !seen.add(name.getName().toString()));
-    Collections.reverse(inner);
-    inner.forEach(name -> put(params, name, action));
+    inner.reversed().forEach(name -> put(params, name, action));
     return Collections.unmodifiableMap(params);
   }
 

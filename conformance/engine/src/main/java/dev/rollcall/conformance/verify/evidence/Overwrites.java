@@ -78,7 +78,7 @@ public final class Overwrites {
       case "\\land" -> args.stream().anyMatch(conjunct -> overwrites(conjunct, variable));
       case "\\lor", "$Case" -> args.stream().allMatch(branch -> overwrites(branch, variable));
       case "$IfThenElse" -> overwrites(args.get(1), variable) && overwrites(args.get(2), variable);
-      case "$Pair" -> overwrites(args.get(args.size() - 1), variable);
+      case "$Pair" -> overwrites(args.getLast(), variable);
       case "$BoundedExists" -> overwrites(args.get(0), variable) && noneMentions(apply.parts().skip(1), variable);
       case "=" -> isPrimed(args.get(0), variable) && noneMentions(apply.parts().skip(1), variable);
       default -> false;

@@ -150,7 +150,7 @@ public final class TraceRegression {
       List<TraceState> followed = path.states;
       if (followed.size() < committed.size()) {
         if (path.leavesBounds) {
-          outside.put(name, followed.get(followed.size() - 1));
+          outside.put(name, followed.getLast());
         } else {
           blocked.put(name, committed.get(followed.size()).action());
         }

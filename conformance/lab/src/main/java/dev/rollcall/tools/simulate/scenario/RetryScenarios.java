@@ -134,7 +134,7 @@ final class RetryScenarios extends ClusterScript {
   }
 
   private static Condition allWork(ScriptedMember member, List<String> names) {
-    return new Condition(member + " works on " + names.get(0) + " to " + names.get(names.size() - 1),
+    return new Condition(member + " works on " + names.get(0) + " to " + names.getLast(),
         () -> names.stream().allMatch(name -> member.works(name).holds()));
   }
 }

@@ -272,7 +272,7 @@ public final class ScheduleGenerator {
     }
 
     private List<NodeId> last() {
-      return entries.get(entries.size() - 1).nodes();
+      return entries.getLast().nodes();
     }
 
     /** Draws one node, several nodes, or the empty list, which means all nodes. */

@@ -78,7 +78,7 @@ public final class Shrinker {
 
   private static Schedule shorten(Schedule failing, Predicate<Schedule> fails) {
     List<Entry> entries = failing.entries();
-    Duration last = entries.isEmpty() ? AFTER_LAST : entries.get(entries.size() - 1).at().plus(AFTER_LAST);
+    Duration last = entries.isEmpty() ? AFTER_LAST : entries.getLast().at().plus(AFTER_LAST);
     Schedule shorter = failing.withLasts(last);
     return last.compareTo(failing.lasts()) < 0 && fails.test(shorter) ? shorter : failing;
   }

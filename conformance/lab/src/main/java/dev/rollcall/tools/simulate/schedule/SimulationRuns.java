@@ -106,7 +106,7 @@ public final class SimulationRuns {
 
   /** Returns the runs that failed, in the order of their seeds. */
   public synchronized List<SimulationResult> failures() {
-    return failures.stream().sorted(Comparator.comparing(result -> result.schedule().seed())).toList();
+    return failures.stream().sorted(Comparator.comparingLong(result -> result.schedule().seed())).toList();
   }
 
   /** Returns how often each fault and request happened. */

@@ -121,7 +121,7 @@ public final class WitnessSchedule {
       firstMiss = firstMiss.or(() -> Optional.of("a failure of the run"));
       entries.add(new Entry(fleet.time().now(), CALL_API, List.of(), CALLS));
     }
-    this.schedule = empty.with(entries).withLasts(entries.get(entries.size() - 1).at().plus(CALLS_LAST));
+    this.schedule = empty.with(entries).withLasts(entries.getLast().at().plus(CALLS_LAST));
   }
 
   public Schedule schedule() {

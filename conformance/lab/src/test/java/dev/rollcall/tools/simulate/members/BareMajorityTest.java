@@ -27,7 +27,7 @@ class BareMajorityTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   /** A temporary fault of one member, after which the member is running again. */
-  private enum Disruption {
+  enum Disruption {
     RESTARTED_AT_ONCE((fleet, member) -> {
       member.crash();
       member.start();
