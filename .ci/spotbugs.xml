@@ -48,6 +48,11 @@
     <Bug pattern="USO_UNSAFE_METHOD_SYNCHRONIZATION,USO_UNSAFE_OBJECT_SYNCHRONIZATION"/>
     <Class name="~dev\.rollcall\.runtime\.(ownership\.Owner\$Timer|probe\.TcpProbes)"/>
   </Match>
+  <!-- The engine and the tools share their JVM with no untrusted code that could take their locks. -->
+  <Match>
+    <Bug pattern="USO_UNSAFE_METHOD_SYNCHRONIZATION,USO_UNSAFE_OBJECT_SYNCHRONIZATION,USO_UNSAFE_STATIC_METHOD_SYNCHRONIZATION"/>
+    <Class name="~dev\.rollcall\.(comparison|conformance|tools)\..*"/>
+  </Match>
   <!-- FdbClient's lock guards the number of users. -->
   <Match>
     <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/><Class name="dev.rollcall.store.fdb.Connection"/>
@@ -66,6 +71,14 @@
   <Match>
     <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
     <Class name="dev.rollcall.conformance.mutate.Baseline$Depth"/>
+  </Match>
+  <!-- One thread enumerates the initial states, and each evaluation of guards and each Worker belongs to one thread. -->
+  <Match>
+    <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
+    <Or>
+      <And><Class name="dev.rollcall.conformance.tlc.distributed.StateServer"/><Field name="initial"/></And>
+      <Class name="~dev\.rollcall\.conformance\.tlc\.engine\.(OfferedSteps\$GuardEvaluation|SearchObserver\$Worker)"/>
+    </Or>
   </Match>
   <!-- One thread at a time drives a LoadMember. Watches set only its volatile flag. -->
   <Match>
@@ -104,6 +117,13 @@
     <Bug pattern="NP_PARAMETER_MUST_BE_NONNULL_BUT_MARKED_AS_NULLABLE"/>
     <Class name="~dev\.rollcall\.runtime\.actors\.ActorRequests\$\d+"/><Method name="granted"/>
   </Match>
+  <!-- These mutants monitor only nodes that have a record. -->
+  <Match>
+    <Bug pattern="NP_PARAMETER_MUST_BE_NONNULL_BUT_MARKED_AS_NULLABLE"/>
+    <Class name="~dev\.rollcall\.tools\.timing\.TimingMutants\$\d+"/><Method name="timeout"/>
+  </Match>
+  <!-- No untrusted code can subclass this harness to recover a partly constructed instance. -->
+  <Match><Bug pattern="CT_CONSTRUCTOR_THROW"/><Class name="dev.rollcall.tools.membership.MembershipSystem"/></Match>
   <!-- The default does nothing. A system that implements the method takes the step. -->
   <Match>
     <Bug pattern="RV_RETURN_VALUE_IGNORED_NO_SIDE_EFFECT"/>

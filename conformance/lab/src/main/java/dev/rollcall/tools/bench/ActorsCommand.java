@@ -78,9 +78,10 @@ public final class ActorsCommand extends MeasuringCommand {
         result.phases(), phase -> List.of(phase.name(), decimal(phase.seconds(), 2), phase.transactions(),
             decimal((double) phase.moves() / actors, 2), decimal(phase.idleMedianSeconds(), 3),
             decimal(phase.idleP99Seconds(), 3), decimal(phase.idleMostSeconds(), 3)));
-    printf("%nidle: %.1f transactions a second; heap: %s%n", result.idleTransactions(), result.bytesPerActor() == null
+    Long bytesPerActor = result.bytesPerActor();
+    printf("%nidle: %.1f transactions a second; heap: %s%n", result.idleTransactions(), bytesPerActor == null
         ? "measured with " + decimal(ActorLoad.MIN_ACTORS_FOR_HEAP, 0) + " actors or more"
-        : decimal(result.bytesPerActor(), 0) + " bytes per actor");
+        : decimal(bytesPerActor, 0) + " bytes per actor");
     printf("%s %d s after the restarts, each member has %,d to %s%n",
         verdict(result.isEven()), rest, result.fewest(), count(result.most(), "actor"));
   }
