@@ -172,6 +172,23 @@ class ObserverDriverTest {
   }
 
   @Test
+  void an_observer_does_not_spin_if_a_read_fails_after_spurious_watches() {
+    ManualMember.join(n1);
+    link.watches(_ -> CompletableFuture.completedFuture(null));
+    runObserver(POLL.multipliedBy(4));
+    nowNanos += observer.run();
+    observer.run(); // This poll leaves a signal, which asks for the next poll after the longest pause.
+
+    link.cut();
+    observer.read();
+    runObserver(POLL);
+
+    link.heal();
+    runObserver(POLL.multipliedBy(2));
+    assertThat(observer.isCurrent()).isTrue();
+  }
+
+  @Test
   void an_observer_reports_a_failed_watch_and_stays_current() {
     link.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many")));
     ManualMember.join(n1);
