@@ -17,9 +17,6 @@ updates:
       # Version 5 needs glibc 2.38, and Debian 12 has 2.36.
       - dependency-name: "tools.aqua:z3-turnkey"
         versions: [">=5"]
-      # Version 3 needs Jackson 3: pom.xml.
-      - dependency-name: "com.networknt:json-schema-validator"
-        versions: [">=3"]
 
   - package-ecosystem: github-actions
     directory: /

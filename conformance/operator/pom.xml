@@ -22,7 +22,7 @@
     <dependency><groupId>dev.rollcall</groupId><artifactId>rollcall</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>org.foundationdb</groupId><artifactId>fdb-java</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- For handling SIGTERM and SIGINT. -->
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope></dependency>

@@ -1,8 +1,8 @@
 package dev.rollcall.comparison.lock;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.comparison.candidate.Candidate;
 import dev.rollcall.comparison.candidate.Peer;
+import dev.rollcall.comparison.result.JsonReport;
 import dev.rollcall.comparison.result.LockOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class LockTrial {
     }
     LockTrial trial = new LockTrial(clients);
     trial.measure(WINDOW.dividedBy(4)); // A warm-up, of which only the overlaps count.
-    System.out.println(new ObjectMapper().writeValueAsString(trial.measure(WINDOW)));
+    System.out.println(JsonReport.JSON.writeValueAsString(trial.measure(WINDOW)));
     Runtime.getRuntime().halt(0);
   }
 

@@ -1,12 +1,13 @@
 package dev.rollcall.comparison.result;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The results as JSON, with the outcome of every trial. */
 public final class JsonReport {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** The defaults of Jackson 2 keep properties in declaration order, and write enums by name. */
+  public static final JsonMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
   private JsonReport() {}
 

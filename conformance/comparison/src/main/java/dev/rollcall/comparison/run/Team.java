@@ -1,12 +1,12 @@
 package dev.rollcall.comparison.run;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.comparison.candidate.Candidate;
 import dev.rollcall.comparison.candidate.Event;
 import dev.rollcall.comparison.candidate.Event.Kind;
 import dev.rollcall.comparison.candidate.Instruction;
 import dev.rollcall.comparison.candidate.Peer;
 import dev.rollcall.comparison.lock.LockTrial;
+import dev.rollcall.comparison.result.JsonReport;
 import dev.rollcall.comparison.result.LockOutcome;
 import dev.rollcall.comparison.result.PeerResult;
 import dev.rollcall.comparison.server.EtcdServer;
@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.core.JacksonException;
 
 /** The storage server and the five candidate processes of one product. For use by one thread at a time. */
 final class Team {
@@ -120,7 +121,11 @@ final class Team {
       process.destroyForcibly();
       throw new IOException("the clients " + problem + "; see " + log);
     }
-    return new ObjectMapper().readValue(process.getInputStream(), LockOutcome.class);
+    try {
+      return JsonReport.JSON.readValue(process.getInputStream(), LockOutcome.class);
+    } catch (JacksonException e) {
+      throw new IOException("the clients' result cannot be read: " + e.getOriginalMessage() + "; see " + log, e);
+    }
   }
 
   void instruct(Instruction instruction) throws IOException {

@@ -2,8 +2,6 @@ package dev.rollcall.comparison.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.comparison.candidate.Peer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ReportsTest {
   private final PeerResult rollcall = new PeerResult(Peer.ROLLCALL, "FoundationDB 7");
@@ -87,7 +87,7 @@ class ReportsTest {
         Rounds:""");
     JsonNode json = new ObjectMapper().readTree(JsonReport.of(delayed));
     assertThat(json.get("roundTripMillis").asLong()).isEqualTo(30);
-    assertThat(json.at("/losses/0").asText()).startsWith("Graceful handover: median.");
+    assertThat(json.at("/losses/0").asString()).startsWith("Graceful handover: median.");
   }
 
   @Test

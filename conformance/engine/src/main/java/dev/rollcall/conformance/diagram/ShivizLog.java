@@ -1,7 +1,7 @@
 package dev.rollcall.conformance.diagram;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.conformance.replay.Difference;
+import dev.rollcall.conformance.trace.Json;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
@@ -72,7 +72,7 @@ public final class ShivizLog {
       merge(latestChange, clock);
     }
     List<String> changed = Difference.changes(before, step.vars());
-    return host + " " + new ObjectMapper().valueToTree(clock) + " " + oneLine(step.step()) + " | "
+    return host + " " + Json.mapper().writeValueAsString(clock) + " " + oneLine(step.step()) + " | "
         + oneLine(changed.isEmpty() ? "(nothing)" : String.join("; ", changed));
   }
 

@@ -1,14 +1,15 @@
 package dev.rollcall.conformance.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
+import dev.rollcall.conformance.trace.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Maintains {@code definitions.json}, which stores a hash of each TLA+ definition and of each mutant's text. The hashes
@@ -35,7 +36,7 @@ public final class Definitions {
 
     /** Returns whether this version of the module's definitions has the accepted text. */
     public boolean isAcceptedIn(List<Definition> version) {
-      return hashes(version).path(name).asText().equals(accepted);
+      return hashes(version).path(name).asString().equals(accepted);
     }
   }
 
@@ -52,10 +53,10 @@ public final class Definitions {
         definitions.stream().filter(each -> !now.get(each.name()).equals(before.get(each.name())))
             .forEach(each -> changes.add(new Change(module, each.name(), each.name() + " ("
                 + (before.has(each.name()) ? "" : "new, ") + file + ", line " + (each.start() + 1) + ")",
-                before.path(each.name()).asText())));
+                Json.text(before.path(each.name())))));
         before.properties().stream().filter(each -> !now.has(each.getKey()))
             .forEach(each -> changes.add(
-                new Change(module, each.getKey(), each.getKey() + " (removed)", each.getValue().asText())));
+                new Change(module, each.getKey(), each.getKey() + " (removed)", Json.text(each.getValue()))));
       }
     }
     return changes;
@@ -64,7 +65,7 @@ public final class Definitions {
   /** Returns the mutants whose text is new or differs from the recorded one. */
   public static List<Manifest.Mutant> edited(List<Manifest.Mutant> mutants, Path specDir) throws IOException {
     JsonNode accepted = Pins.readObject(specDir.resolve(FILE)).path(MUTANTS);
-    return mutants.stream().filter(each -> !accepted.path(each.name()).asText().equals(hash(each, specDir))).toList();
+    return mutants.stream().filter(each -> !Json.text(accepted.path(each.name())).equals(hash(each, specDir))).toList();
   }
 
   private static String hash(Manifest.Mutant mutant, Path specDir) {
@@ -86,7 +87,7 @@ public final class Definitions {
     ObjectNode hashes = JsonNodeFactory.instance.objectNode();
     definitions.forEach(each -> {
       String code = String.join("", each.code().subList(each.start(), each.end())).replaceAll("\\s", "");
-      hashes.put(each.name(), Hash.of(hashes.path(each.name()).asText() + code).substring(0, DIGITS));
+      hashes.put(each.name(), Hash.of(hashes.path(each.name()).asString() + code).substring(0, DIGITS));
     });
     return hashes;
   }

@@ -1,9 +1,6 @@
 package dev.rollcall.conformance.model;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rollcall.conformance.trace.Json;
 import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +12,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes pins. A pin is the recorded result that a model must reproduce: counts, depth, state graph digest
@@ -31,7 +32,7 @@ public final class Pins {
   /** Maximum length of a written line, excluding its indentation. */
   private static final int WIDTH = 114;
   private static final Pattern STRING_OR_MARK = Pattern.compile("\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"|[:,]");
-  private static final JsonMapper JSON = new JsonMapper();
+  private static final JsonMapper JSON = Json.mapper();
 
   private Pins() {}
 
@@ -53,9 +54,8 @@ public final class Pins {
         return byModel;
       }
       throw new BadManifestException(file, "is not a JSON object" + remedy);
-    } catch (JsonProcessingException e) {
-      throw new BadManifestException(file,
-          "line " + e.getLocation().getLineNr() + ": " + e.getOriginalMessage() + remedy);
+    } catch (JacksonException e) {
+      throw new BadManifestException(file, Json.line(e) + Json.problem(e) + remedy);
     }
   }
 
@@ -100,7 +100,7 @@ public final class Pins {
   private static Path update(Path specDir, String list, String name, Consumer<ObjectNode> change) throws IOException {
     Path manifest = specDir.resolve(Manifest.FILE);
     String text = TextFile.read(manifest);
-    ManifestReader.Entry entry = ManifestReader.entries(text, new ArrayList<>()).stream()
+    ManifestReader.Entry entry = Json.call(() -> ManifestReader.entries(text, new ArrayList<>())).stream()
         .filter(listed -> listed.list().equals(list) && listed.name().equals(name)).findFirst()
         .orElseThrow(() -> new BadManifestException(manifest, "has no model " + name));
     if (areIn(entry.fields())) {
@@ -133,7 +133,7 @@ public final class Pins {
    * Formats a JSON object, wrapped between fields to 120 columns including the indentation. The spec hash has a line of
    * its own, because every edit changes it, and would otherwise move the line breaks after it.
    */
-  private static String lines(JsonNode entry) throws IOException {
+  private static String lines(JsonNode entry) {
     String fields = STRING_OR_MARK.matcher(JSON.writeValueAsString(entry)).replaceAll(part -> switch (part.group()) {
       case ":" -> ": ";
       case "," -> ",\n";

@@ -1,12 +1,10 @@
 package dev.rollcall.conformance.mutate;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rollcall.conformance.model.BadManifestException;
 import dev.rollcall.conformance.model.RequiredFiles;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.Outcome.Counterexample;
+import dev.rollcall.conformance.trace.Json;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.TraceState;
 import java.io.IOException;
@@ -19,13 +17,16 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores a counterexample for each spec mutant, so that TLC need not search again. Every run replays the counterexample
  * with and without the mutation, so a stale or wrong one never kills a mutant. Immutable.
  */
 public final class StoredCounterexamples {
-  private static final JsonMapper JSON = new JsonMapper();
+  private static final JsonMapper JSON = Json.mapper();
 
   private final Path file;
   private final Map<String, List<String>> steps;
@@ -51,8 +52,7 @@ public final class StoredCounterexamples {
       }
       return new StoredCounterexamples(file, steps);
     } catch (JacksonException e) {
-      String line = e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
-      throw new BadManifestException(file, line + "expected a list of steps for each mutant's name" + remedy);
+      throw new BadManifestException(file, Json.line(e) + "expected a list of steps for each mutant's name" + remedy);
     }
   }
 

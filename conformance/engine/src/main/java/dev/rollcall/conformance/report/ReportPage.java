@@ -1,11 +1,8 @@
 package dev.rollcall.conformance.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Json;
 import dev.rollcall.conformance.trace.OutputFiles;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
@@ -18,12 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A self-contained HTML page that plays traces of any spec and can show a run's verdict. Not thread-safe. */
 public final class ReportPage {
   /** Text of the template that tells a page from a user's file. */
   private static final String MARK = "<noscript>This page draws its contents";
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final JsonMapper JSON = Json.mapper();
   private static final List<String> SCRIPTS =
       List.of("player.js", "graph.js", "layout.js", "overview.js", "failure.js", "report.js");
 
@@ -129,7 +130,8 @@ public final class ReportPage {
 
   /** Delta-encodes the states: each holds only the variables that changed since its predecessor. */
   private static JsonNode states(Trace trace, IntUnaryOperator before) throws IOException {
-    JsonNode written = JSON.readTree(ItfWriter.toString(trace, ItfWriter.Layout.COMPACT)).get("states");
+    JsonNode written =
+        Json.call(() -> JSON.readTree(ItfWriter.toString(trace, ItfWriter.Layout.COMPACT))).get("states");
     ArrayNode states = JSON.createArrayNode();
     for (TraceState state : trace.states()) {
       int from = before.applyAsInt(state.index());
@@ -150,7 +152,7 @@ public final class ReportPage {
     put("traces", traces);
     put("graphs", graphs);
     // Escape "<", so that no value can close the enclosing script element.
-    String json = JSON.writeValueAsString(data).replace("<", "\\u003c");
+    String json = Json.call(() -> JSON.writeValueAsString(data)).replace("<", "\\u003c");
     StringBuilder script = new StringBuilder();
     for (String name : SCRIPTS) {
       script.append(resource(name));

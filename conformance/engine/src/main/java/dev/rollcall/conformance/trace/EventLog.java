@@ -1,6 +1,5 @@
 package dev.rollcall.conformance.trace;
 
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
@@ -10,6 +9,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import tools.jackson.core.JsonToken;
 
 /**
  * Reads a log with one event per line, such as {@code {"action": "Write", "params": {"c": "a"}, "state": {"written":
@@ -71,14 +71,14 @@ public final class EventLog implements Iterator<TraceState>, AutoCloseable {
     return event;
   }
 
-  private TraceState parse(String text) throws IOException {
+  private TraceState parse(String text) {
     try (ItfInput in = new ItfInput(name, new StringReader(text), limits)) {
       in.onLine(line, FORMAT);
       return in.read(() -> event(in));
     }
   }
 
-  private TraceState event(ItfInput in) throws IOException {
+  private TraceState event(ItfInput in) {
     String action = "";
     Map<String, Value> params = Map.of();
     Map<String, Value> state = Map.of();
@@ -111,7 +111,7 @@ public final class EventLog implements Iterator<TraceState>, AutoCloseable {
     return new TraceState(line, action, params, state);
   }
 
-  private static Map<String, Value> fields(ItfInput in, String field) throws IOException {
+  private static Map<String, Value> fields(ItfInput in, String field) {
     in.next(JsonToken.START_OBJECT, '"' + field + "\" as an object");
     in.next();
     return in.fields();

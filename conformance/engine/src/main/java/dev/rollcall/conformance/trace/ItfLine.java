@@ -1,10 +1,8 @@
 package dev.rollcall.conformance.trace;
 
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.util.Map;
+import tools.jackson.core.JsonToken;
 
 /** Reads and writes a single-line JSON object whose fields are values in the Informal Trace Format. */
 public final class ItfLine {
@@ -34,8 +32,6 @@ public final class ItfLine {
         }
         return fields;
       });
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

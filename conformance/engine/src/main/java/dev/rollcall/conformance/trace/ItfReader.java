@@ -1,6 +1,5 @@
 package dev.rollcall.conformance.trace;
 
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -12,6 +11,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.core.JsonToken;
 
 /**
  * Streams a trace in the Informal Trace Format, holding one state in memory. Accepts the output of {@link ItfWriter},
@@ -78,7 +78,7 @@ public final class ItfReader implements TraceStream {
       this.in = in;
     }
 
-    static Header upToStates(ItfInput in) throws IOException {
+    static Header upToStates(ItfInput in) {
       if (in.next() == null) {
         throw in.fail("the file is empty", "Expected " + A_TRACE);
       } else if (in.token() == JsonToken.START_ARRAY) {
@@ -96,7 +96,7 @@ public final class ItfReader implements TraceStream {
     }
 
     /** Reads header fields. Returns true on reaching the array of states, or false at the end of the trace. */
-    boolean read() throws IOException {
+    boolean read() {
       while (in.next() != JsonToken.END_OBJECT) {
         String key = in.text();
         if (in.next() == JsonToken.VALUE_NULL) {
@@ -127,7 +127,7 @@ public final class ItfReader implements TraceStream {
       return false;
     }
 
-    private void readMeta() throws IOException {
+    private void readMeta() {
       in.expect(JsonToken.START_OBJECT, "#meta as an object");
       while (in.next() != JsonToken.END_OBJECT) {
         String key = in.text();
@@ -141,7 +141,7 @@ public final class ItfReader implements TraceStream {
     }
 
     /** Reads an array of names and drops duplicates, because Quint lists some of its variables twice. */
-    private Set<String> names(String key) throws IOException {
+    private Set<String> names(String key) {
       in.expect(JsonToken.START_ARRAY, "\"" + key + "\" as an array of names");
       return new LinkedHashSet<>(in.names("a name as a string"));
     }
@@ -271,7 +271,7 @@ public final class ItfReader implements TraceStream {
   }
 
   /** Validates the fields after the last state, and returns null to signal the end of the trace. */
-  private TraceState finish() throws IOException {
+  private TraceState finish() {
     isFinished = true;
     in.enterState(-1);
     Header trailer = new Header(in);

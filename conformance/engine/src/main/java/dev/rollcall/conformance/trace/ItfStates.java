@@ -1,7 +1,5 @@
 package dev.rollcall.conformance.trace;
 
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonToken;
 
 /** Reads the states of an ITF file one by one. Not thread-safe. */
 final class ItfStates {
@@ -99,7 +98,7 @@ final class ItfStates {
   }
 
   /** Returns the state that starts at the current token. */
-  TraceState read() throws IOException {
+  TraceState read() {
     in.enterState(position);
     in.expect(JsonToken.START_OBJECT, "a state as an object");
     step = new Step(position == 0 ? TraceState.INIT : TraceState.NO_ACTION, Map.of(), false);
@@ -171,7 +170,7 @@ final class ItfStates {
   }
 
   /** Reads a state's {@code #meta}. A known key with an unexpected type belongs to another tool and is skipped. */
-  private void readMeta() throws IOException {
+  private void readMeta() {
     if (in.token() == JsonToken.VALUE_NULL) {
       return;
     }
@@ -217,7 +216,7 @@ final class ItfStates {
     }
   }
 
-  private SortedSet<String> enabled() throws IOException {
+  private SortedSet<String> enabled() {
     SortedSet<String> steps = new TreeSet<>();
     for (String step : in.names("an enabled step as a string")) {
       if (!steps.add(step)) {

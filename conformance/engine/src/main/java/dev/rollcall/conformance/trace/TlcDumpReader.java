@@ -1,15 +1,14 @@
 package dev.rollcall.conformance.trace;
 
-import com.fasterxml.jackson.core.JsonToken;
 import dev.rollcall.conformance.trace.TlcDump.State;
 import dev.rollcall.conformance.trace.TlcDump.Step;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.core.JsonToken;
 
 /**
  * Parses a {@link TlcDump}: {@code {"counterexample": {"state": [S, ...], "action": [[S, A, S], ...]}}}, where each S
@@ -26,7 +25,7 @@ final class TlcDumpReader {
   private boolean hasCounterexample;
 
   private interface Part {
-    void read() throws IOException;
+    void read();
   }
 
   TlcDumpReader(ItfInput in) {
@@ -42,7 +41,7 @@ final class TlcDumpReader {
     }
   }
 
-  private boolean findItfStates() throws IOException {
+  private boolean findItfStates() {
     if (in.next() != JsonToken.START_OBJECT) {
       return false;
     }
@@ -65,7 +64,7 @@ final class TlcDumpReader {
     return false;
   }
 
-  TlcDump read(String name) throws IOException {
+  TlcDump read(String name) {
     if (in.next() != JsonToken.START_OBJECT) {
       throw in.fail("the file does not begin with a JSON object", WRITE_AGAIN);
     }
@@ -83,14 +82,14 @@ final class TlcDumpReader {
     return dump;
   }
 
-  private void readCounterexample() throws IOException {
+  private void readCounterexample() {
     in.next(JsonToken.START_OBJECT, "the counterexample as an object");
     while (in.next() != JsonToken.END_OBJECT) {
       readField();
     }
   }
 
-  private void readField() throws IOException {
+  private void readField() {
     switch (in.text()) {
       case "state" -> readEach("the states", () -> listed.add(state().number()));
       case "action" -> readEach("the steps", this::readStep);
@@ -98,19 +97,19 @@ final class TlcDumpReader {
     }
   }
 
-  private void readEach(String what, Part element) throws IOException {
+  private void readEach(String what, Part element) {
     in.next(JsonToken.START_ARRAY, what + " as an array");
     while (in.next() != JsonToken.END_ARRAY) {
       element.read();
     }
   }
 
-  private void skipValue() throws IOException {
+  private void skipValue() {
     in.next();
     in.skip();
   }
 
-  private void readStep() throws IOException {
+  private void readStep() {
     in.expect(JsonToken.START_ARRAY, "a step as [state, action, state]");
     in.next();
     State from = state();
@@ -131,7 +130,7 @@ final class TlcDumpReader {
   }
 
   /** Reads a state. The steps repeat their states in full, and all copies must agree. */
-  private State state() throws IOException {
+  private State state() {
     in.expect(JsonToken.START_ARRAY, "a state as [number, variables]");
     if (in.next() != JsonToken.VALUE_NUMBER_INT || !in.text().matches("[1-9][0-9]{0,8}")) {
       throw in.unexpected("the number of a state, counted from 1");
@@ -150,7 +149,7 @@ final class TlcDumpReader {
   }
 
   /** Reads plain JSON, in which a key such as {@code #set} is not a tag. */
-  private Value value() throws IOException {
+  private Value value() {
     return switch (in.token()) {
       case START_OBJECT -> Value.recOf(fields());
       case START_ARRAY -> Value.seqOf(elements());
@@ -158,7 +157,7 @@ final class TlcDumpReader {
     };
   }
 
-  private Map<String, Value> fields() throws IOException {
+  private Map<String, Value> fields() {
     Map<String, Value> fields = new HashMap<>();
     while (in.next() != JsonToken.END_OBJECT) {
       String name = in.text();
@@ -168,7 +167,7 @@ final class TlcDumpReader {
     return Map.copyOf(fields);
   }
 
-  private List<Value> elements() throws IOException {
+  private List<Value> elements() {
     List<Value> elements = new ArrayList<>();
     while (in.next() != JsonToken.END_ARRAY) {
       elements.add(value());

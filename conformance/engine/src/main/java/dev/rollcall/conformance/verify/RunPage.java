@@ -1,8 +1,5 @@
 package dev.rollcall.conformance.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
@@ -25,6 +22,7 @@ import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.tlc.TransitionListener;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Json;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.trace.TraceState;
@@ -54,6 +52,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Builds the HTML report from the output files of a run, or from traces that the user names. Not thread-safe. */
 public final class RunPage {
@@ -104,20 +104,20 @@ public final class RunPage {
   public void addRun(Path tracesDir, Path outDir) throws IOException {
     RunFiles files = new RunFiles(specDir, tracesDir, outDir);
     Path file = outDir.resolve("verdict.json");
-    JsonNode verdict = new ObjectMapper().readTree(file.toFile());
+    JsonNode verdict = Json.call(() -> Json.mapper().readTree(file.toFile()));
     Instant ended = Files.getLastModifiedTime(file).toInstant();
     page.put("verdict", verdict);
     page.put("ended", ended.toString());
     page.put("comments", PropertyComments.of(verdict, specDir, this::moduleOf));
-    List<String> names = verdict.path("scope").path("names").valueStream().map(JsonNode::asText).toList();
+    List<String> names = verdict.path("scope").path("names").valueStream().map(Json::text).toList();
     Manifest selected = Scope.of(names, manifest, specDir).selected();
-    if (verdict.get("verified").asBoolean()) {
+    if (verdict.get("verified").asBoolean(false)) {
       WatchedInputs inputs = new WatchedInputs(files);
       inputs.watchFilesOf(selected);
       addGraphs(selected, new ResultCache(files.cacheDir(), false, inputs::areUnmodified));
     } else {
       // Ignore failure traces that earlier runs left behind.
-      Instant begun = ended.minus(Duration.ofMillis((long) (1000 * verdict.get("seconds").asDouble()) + 1000));
+      Instant begun = ended.minus(Duration.ofMillis((long) (1000 * verdict.get("seconds").asDouble(0)) + 1000));
       addFailures(files.failuresDir(), begun);
       addFailures(files.counterexamplesDir(), begun);
       addViolated(verdict, selected);
@@ -131,7 +131,7 @@ public final class RunPage {
       }
     }
     List<String> actions = new ArrayList<>();
-    verdict.get("specTaken").fieldNames().forEachRemaining(actions::add);
+    verdict.get("specTaken").propertyNames().forEach(actions::add);
     page.put("actionsWith", selected.mutants().stream().map(Manifest.Mutant::action).distinct()
         .collect(Collectors.toMap(name -> name, name -> text.actionsWith(name, actions))));
   }
@@ -142,9 +142,9 @@ public final class RunPage {
 
   /** Adds the violated properties, starting with those of the root cause. Also adds the definition of the first one. */
   private void addViolated(JsonNode verdict, Manifest selected) {
-    String answer = verdict.at("/answer/text").asText();
+    String answer = Json.text(verdict.at("/answer/text"));
     List<ViolatedProperty> violated =
-        ViolatedProperty.in(verdict.path("problems").valueStream().map(JsonNode::asText).toList()).stream()
+        ViolatedProperty.in(verdict.path("problems").valueStream().map(Json::text).toList()).stream()
             .sorted(Comparator.comparing(property -> !answer.contains(" " + property.name() + " is violated")))
             .toList();
     page.put("violated", violated);

@@ -2,8 +2,6 @@ package dev.rollcall.conformance.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.conformance.report.ReportPage.Comment;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -16,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ReportPageTest {
   private static final String HOSTILE = "</script><script>alert(\"x\")</script><!--";
@@ -43,7 +43,7 @@ class ReportPageTest {
   void a_trace_value_cannot_inject_a_script_into_the_page(@TempDir Path folder) throws IOException {
     String page = page(folder, trace(Value.of(HOSTILE), Value.of("")));
     assertThat(page).doesNotContain("<script>alert").doesNotContain("/*data*/", "/*script*/", "/*style*/");
-    assertThat(data(page).at("/traces/0/states/0/vars/x").asText()).isEqualTo(HOSTILE);
+    assertThat(data(page).at("/traces/0/states/0/vars/x").asString()).isEqualTo(HOSTILE);
   }
 
   @Test

@@ -1,12 +1,12 @@
 package dev.rollcall.conformance.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.rollcall.conformance.trace.Json;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** The schema of {@code verdict.json}. */
 public final class VerdictSchema {
@@ -17,7 +17,7 @@ public final class VerdictSchema {
 
   /** Returns the schema violations of a verdict. */
   public static List<String> errors(Verdict verdict) {
-    return errors(new ObjectMapper().<JsonNode>valueToTree(verdict));
+    return errors(Json.mapper().<JsonNode>valueToTree(verdict));
   }
 
   static List<String> errors(JsonNode verdict) {

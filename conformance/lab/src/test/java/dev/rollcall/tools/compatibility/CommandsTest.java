@@ -2,7 +2,6 @@ package dev.rollcall.tools.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.tools.cli.JsonFields;
 import dev.rollcall.tools.cli.Rollcall;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Checks that the commands, options and fields of output in {@code commands.txt} still exist. With

@@ -1,12 +1,12 @@
 package dev.rollcall.tools.compatibility;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Lists the fields of machine-readable output. The source is a JSON schema or a table in the manual; tests keep such
@@ -40,13 +40,13 @@ final class FieldListing {
     type.path("properties").properties().forEach(property -> {
       String field = path + property.getKey();
       JsonNode value = property.getValue();
-      listing.offers(output, field + " is of type " + value.path("type").asText());
+      listing.offers(output, field + " is of type " + value.path("type").asString());
       if (StreamSupport.stream(type.path("required").spliterator(), false)
-          .anyMatch(name -> name.asText().equals(property.getKey()))) {
+          .anyMatch(name -> name.asString().equals(property.getKey()))) {
         listing.offers(output, field + " is always there");
       }
       JsonNode item = value.path("items");
-      add(output, field + "[].", item.has("$ref") ? schema.at(item.get("$ref").asText().substring(1)) : item, schema,
+      add(output, field + "[].", item.has("$ref") ? schema.at(item.get("$ref").asString().substring(1)) : item, schema,
           listing);
     });
   }

@@ -2,8 +2,6 @@ package dev.rollcall.tools.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
@@ -11,6 +9,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests that listings of commands and fields detect breaking changes and allow additions. */
 class ListingTest {
@@ -58,13 +57,8 @@ class ListingTest {
   }
 
   private static List<String> broken(String before, String after) {
-    return broken(before, after, (properties, listing) -> {
-      try {
-        FieldListing.add("f", new ObjectMapper().readTree("{\"properties\":{" + properties + "}}"), listing);
-      } catch (IOException e) {
-        throw new AssertionError(e);
-      }
-    });
+    return broken(before, after, (properties, listing) -> FieldListing.add("f",
+        new ObjectMapper().readTree("{\"properties\":{" + properties + "}}"), listing));
   }
 
   @Test

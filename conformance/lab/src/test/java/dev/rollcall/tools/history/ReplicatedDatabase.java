@@ -5,19 +5,18 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.apple.foundationdb.Database;
 import com.apple.foundationdb.FDB;
 import com.apple.foundationdb.Transaction;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.fdb.FdbServer;
 import dev.rollcall.store.fdb.FdbStore;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A private FoundationDB of three processes, with a client that does not go through Rollcall. */
 final class ReplicatedDatabase implements AutoCloseable {
@@ -87,12 +86,8 @@ final class ReplicatedDatabase implements AutoCloseable {
 
   /** Returns whether the database reports that it would stay available without any one server. */
   boolean toleratesAFailure() {
-    try {
-      JsonNode status = new ObjectMapper().readTree(client.<byte[]>read(transaction -> transaction.get(STATUS).join()));
-      return status.at("/cluster/fault_tolerance/max_zone_failures_without_losing_availability").asInt() > 0;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    JsonNode status = new ObjectMapper().readTree(client.<byte[]>read(transaction -> transaction.get(STATUS).join()));
+    return status.at("/cluster/fault_tolerance/max_zone_failures_without_losing_availability").asInt(0) > 0;
   }
 
   @Override

@@ -2,8 +2,6 @@ package dev.rollcall.tools.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.store.fdb.FdbCluster;
 import dev.rollcall.tools.cli.CommandEnvironment;
 import dev.rollcall.tools.cli.CommandRun;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs nodes as separate processes on a shared embedded store or on FoundationDB, and kills some of them. */
 @FdbCluster.OrEmbedded
@@ -74,7 +74,7 @@ class NodeProcessesTest {
 
   private static List<String> nodes(JsonNode status) {
     return StreamSupport.stream(status.get("nodes").spliterator(), false)
-        .map(node -> node.get("node").asText() + " " + node.get("state").asText()).toList();
+        .map(node -> node.get("node").asString() + " " + node.get("state").asString()).toList();
   }
 
   @Test
@@ -87,7 +87,7 @@ class NodeProcessesTest {
     third.awaitLine("members=n1,n2,n3");
     JsonNode before = status();
     assertThat(nodes(before)).containsExactly("n1 Active", "n2 Active", "n3 Active");
-    assertThat(before.at("/primary/node").asText()).isEqualTo("n1");
+    assertThat(before.at("/primary/node").asString()).isEqualTo("n1");
 
     first.kill();
     second.awaitLine("event=failed node=n2 who=n1");
@@ -100,11 +100,11 @@ class NodeProcessesTest {
       after = status();
     }
     assertThat(nodes(after)).containsExactly("n1 Failed", "n2 Active", "n3 Active");
-    assertThat(after.at("/primary/node").asText()).isIn("n2", "n3");
+    assertThat(after.at("/primary/node").asString()).isIn("n2", "n3");
     assertThat(after.at("/primary/term").asInt()).isEqualTo(2);
     assertThat(after.at("/actors/placed").asInt()).isEqualTo(1);
     assertThat(after.at("/actors/due").asInt()).isZero();
-    assertThat(after.at("/actors/hosts/0/node").asText()).isIn("n2", "n3");
+    assertThat(after.at("/actors/hosts/0/node").asString()).isIn("n2", "n3");
 
     NodeProcess again = start("n1", "--actors", "cart");
     again.awaitLine("event=not-activated node=n1 actor=cart reason=PLACED_ELSEWHERE");

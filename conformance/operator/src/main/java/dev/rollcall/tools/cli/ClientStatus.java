@@ -1,14 +1,13 @@
 package dev.rollcall.tools.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Interprets the JSON of FoundationDB's {@code Database.getClientStatus()}. The field {@code Healthy} is ignored,
@@ -29,24 +28,24 @@ final class ClientStatus {
   /** Returns lines that describe the problem and its possible causes; none if the report cannot be parsed. */
   static List<String> explain(String json, boolean isKnownConfigured) {
     try {
-      JsonNode report = new ObjectMapper().readTree(json);
+      JsonNode report = CommandJson.MAPPER.readTree(json);
       // The multi-version client wraps the report of the library that it uses.
       return new ClientStatus(report.has("DatabaseStatus") ? report.get("DatabaseStatus") : report, isKnownConfigured)
           .explain();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return List.of();
     }
   }
 
   private List<String> explain() {
-    List<String> coordinators = elements("Coordinators").map(JsonNode::asText).toList();
+    List<String> coordinators = elements("Coordinators").map(each -> each.asString("")).toList();
     if (coordinators.isEmpty()) {
       return List.of();
     }
     Optional<JsonNode> incompatible = elements("Connections").filter(ClientStatus::isIncompatible).findFirst();
     if (incompatible.isPresent()) {
       return List.of("The server at " + address(incompatible.get()) + " has the protocol version "
-          + incompatible.get().path("ProtocolVersion").asText() + ", which is incompatible with this client.",
+          + incompatible.get().path("ProtocolVersion").asString("") + ", which is incompatible with this client.",
           "Install the client of the servers' major and minor version.");
     }
     if (addresses(ClientStatus::answers).isEmpty()) {
@@ -76,7 +75,7 @@ final class ClientStatus {
       return List.of("A server answers, but the coordinators name no running database.",
           "The cluster file may differ from the servers' own, or too few servers may be running.");
     }
-    if (!isKnownConfigured && status.path("ClusterID").asText().equals(NO_CLUSTER_ID)) {
+    if (!isKnownConfigured && status.path("ClusterID").asString("").equals(NO_CLUSTER_ID)) {
       return List.of("The cluster answers, but its database is not configured, or not yet available.",
           "After a restart, wait. Only a new cluster needs a command in fdbcli, such as 'configure new single ssd'.");
     }
@@ -94,11 +93,11 @@ final class ClientStatus {
   }
 
   private static boolean hasFailed(JsonNode connection) {
-    return connection.path("Status").asText().equals("failed");
+    return connection.path("Status").asString("").equals("failed");
   }
 
   private static String address(JsonNode connection) {
-    return connection.path("Address").asText();
+    return connection.path("Address").asString("");
   }
 
   private List<String> addresses(Predicate<JsonNode> selected) {

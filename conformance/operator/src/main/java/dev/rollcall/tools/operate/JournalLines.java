@@ -1,8 +1,5 @@
 package dev.rollcall.tools.operate;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.DamagedValueException;
@@ -22,6 +19,7 @@ import dev.rollcall.protocol.schema.PrimaryRecord.Holder;
 import dev.rollcall.protocol.schema.Suspicion;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Versionstamp;
+import dev.rollcall.tools.cli.CommandJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -37,13 +35,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Converts journal events to and from JSON lines, which are ASCII in every locale. {@code docs/formats.md}
  * lists the fields. Thread-safe.
  */
 public final class JournalLines {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   /** Also accepts timestamps that other tools have rewritten: a space for the T, or an offset without a colon. */
   private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().parseCaseInsensitive()
       .append(DateTimeFormatter.ISO_LOCAL_DATE).appendPattern("['T'][' ']").append(DateTimeFormatter.ISO_LOCAL_TIME)
@@ -119,9 +118,9 @@ public final class JournalLines {
   public static Optional<JournalSnapshot> snapshot(String line) {
     JsonNode object = parse(line);
     return optional(object, "snapshot", () -> new JournalSnapshot(
-        optional(object, "versionstamp", () -> versionstamp(object.path("versionstamp").asText()))
+        optional(object, "versionstamp", () -> versionstamp(object.path("versionstamp").asString("")))
             .orElse(Versionstamp.NONE),
-        object.path("latestIncarnation").asLong(), changes(object, "snapshot")));
+        object.path("latestIncarnation").asLong(0), changes(object, "snapshot")));
   }
 
   /**
@@ -153,12 +152,12 @@ public final class JournalLines {
 
   private static JsonNode parse(String line) {
     try {
-      JsonNode object = JSON.readTree(line);
+      JsonNode object = CommandJson.MAPPER.readTree(line);
       if (object != null && object.isObject()) {
         return object;
       }
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException("not JSON: " + CommandJson.problem(e), e);
     }
     throw new IllegalArgumentException("not a JSON object");
   }
@@ -198,7 +197,7 @@ public final class JournalLines {
       case "placement" -> new Change.OfPlacement(ActorId.of(text(change, "actor")),
           new PlacementRecord(number(change, "epoch"), optional(change, "host",
               () -> new ActorHost(NodeId.of(text(change, "host")), number(change, "incarnation")))),
-          change.path("arriving").asBoolean());
+          change.path("arriving").asBoolean(false));
       case "forgotten" -> new Change.OfForgotten(ActorId.of(text(change, "actor")), number(change, "epochFloor"));
       case "election" ->
           new Change.OfElection(change(checked(change, "change", JsonNode::isObject, "an object")));
@@ -235,7 +234,8 @@ public final class JournalLines {
       return Optional.empty();
     }
     Map<String, String> tags = new TreeMap<>();
-    change.path("tags").properties().forEach(tag -> tags.put(tag.getKey(), tag.getValue().asText()));
+    change.path("tags").properties()
+        .forEach(tag -> tags.put(tag.getKey(), tag.getValue().isNull() ? "null" : tag.getValue().asString("")));
     return Optional.of(new NodeRecord(state, number(change, "incarnation"), text(change, "address"),
         optional(change, "leaseDuration", () -> Duration.parse(text(change, "leaseDuration"))),
         Tags.of(tags)));
@@ -246,7 +246,7 @@ public final class JournalLines {
   }
 
   private static String text(JsonNode object, String field) {
-    return checked(object, field, JsonNode::isTextual, "a string").textValue();
+    return checked(object, field, JsonNode::isString, "a string").stringValue();
   }
 
   private static long number(JsonNode object, String field) {

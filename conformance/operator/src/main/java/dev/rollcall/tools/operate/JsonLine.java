@@ -1,15 +1,16 @@
 package dev.rollcall.tools.operate;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.rollcall.tools.cli.CommandJson;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.ObjectWriter;
 
 /** Writes JSON objects as single lines of ASCII, independently of the locale. */
 public final class JsonLine {
-  private static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+  private static final ObjectWriter JSON = CommandJson.MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
   private JsonLine() {}
 
@@ -35,7 +36,7 @@ public final class JsonLine {
   public static String of(Map<String, Object> object) {
     try {
       return JSON.writeValueAsString(object);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalStateException("cannot serialize a map of strings and numbers", e);
     }
   }

@@ -2,8 +2,6 @@ package dev.rollcall.tools.operate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
@@ -23,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class DoctorCommandTest {
   private final CommandFixture world = new CommandFixture();
@@ -164,16 +164,16 @@ class DoctorCommandTest {
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.out().lines()).hasSize(1);
     JsonNode json = new ObjectMapper().readTree(run.out());
-    assertThat(json.get("cluster").asText()).isEqualTo("orders");
+    assertThat(json.get("cluster").asString()).isEqualTo("orders");
     assertThat(json.at("/defects/0")).hasToString("{\"kind\":\"orphaned\",\"key\":\"cluster/orders/heartbeats/n9\","
         + "\"problem\":\"n9 is Left, and such nodes send no heartbeats\","
         + "\"advice\":\"it is not needed and can be removed\",\"removable\":true,\"removal\":\"removed\"}");
     assertThat(json.at("/defects/1/removable").asBoolean()).isFalse();
     assertThat(json.at("/defects/1/removal").isMissingNode()).isTrue();
     List<String> fields = new ArrayList<>();
-    json.fieldNames().forEachRemaining(fields::add);
+    json.propertyNames().forEach(fields::add);
     fields.remove("defects");
-    json.at("/defects/0").fieldNames().forEachRemaining(name -> fields.add("defects[]." + name));
+    json.at("/defects/0").propertyNames().forEach(name -> fields.add("defects[]." + name));
     assertThat(fields).containsExactlyInAnyOrderElementsOf(JsonFields.documentedBy("doctor"));
     assertThat(new ObjectMapper().readTree(doctor("--json").out()).get("defects")).hasSize(1);
   }

@@ -2,8 +2,6 @@ package dev.rollcall.tools.operate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Change;
@@ -30,6 +28,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class JournalCommandTest {
   private static final Keys KEYS = new Keys("orders");
@@ -101,7 +101,7 @@ class JournalCommandTest {
     CommandRun first = run("--limit", "2");
     assertThat(views(first)).containsExactly(1L, 2L);
     String last = new ObjectMapper().readTree(first.out().lines().skip(1).findFirst().orElseThrow())
-        .get("versionstamp").asText();
+        .get("versionstamp").asString();
     assertThat(views(run("--after", last, "--limit", "9"))).containsExactly(3L, 4L, 5L);
   }
 

@@ -2,8 +2,6 @@ package dev.rollcall.tools.operate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.Tags;
 import dev.rollcall.protocol.DetectFailure;
 import dev.rollcall.protocol.MarkNodeFailed;
@@ -25,6 +23,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class StatusCommandTest {
   private final CommandFixture world = new CommandFixture();
@@ -222,7 +222,7 @@ class StatusCommandTest {
     CommandRun run = status("--json");
     assertThat(run.out().lines()).hasSize(1);
     JsonNode json = new ObjectMapper().readTree(run.out());
-    assertThat(json.get("cluster").asText()).isEqualTo("orders");
+    assertThat(json.get("cluster").asString()).isEqualTo("orders");
     assertThat(json.get("format").asInt()).isEqualTo(1);
     assertThat(json.get("sampleSeconds").asDouble()).isEqualTo(4.0);
     assertThat(json.get("view")).hasToString("{\"number\":5,\"members\":[\"n1\",\"n3\",\"n4\"]}");
@@ -293,7 +293,7 @@ class StatusCommandTest {
     List<String> lines = status("--watch", "--json").out().lines().toList();
     assertThat(lines).hasSizeGreaterThan(2);
     for (String line : lines) {
-      assertThat(new ObjectMapper().readTree(line).get("cluster").asText()).isEqualTo("orders");
+      assertThat(new ObjectMapper().readTree(line).get("cluster").asString()).isEqualTo("orders");
     }
   }
 
@@ -366,7 +366,7 @@ class StatusCommandTest {
     world.addressPrefix = "\u001b[2J";
     world.join("n1");
     assertThat(status().out()).endsWith("  \\x1b[2Jn1  version=1.4\\x0a\n");
-    assertThat(new ObjectMapper().readTree(status("--json").out()).at("/nodes/0/tags/version").asText())
+    assertThat(new ObjectMapper().readTree(status("--json").out()).at("/nodes/0/tags/version").asString())
         .isEqualTo("1.4\n");
   }
 }

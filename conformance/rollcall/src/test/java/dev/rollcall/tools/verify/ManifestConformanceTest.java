@@ -2,12 +2,12 @@ package dev.rollcall.tools.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rollcall.conformance.model.Manifest;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class ManifestConformanceTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
@@ -16,7 +16,7 @@ class ManifestConformanceTest {
   void each_model_without_conformance_says_so_in_the_manifest() throws IOException {
     Manifest manifest = Manifest.read(SPECS);
     for (JsonNode entry : new JsonMapper().readTree(SPECS.resolve(Manifest.FILE).toFile()).path("models")) {
-      String name = entry.path("name").asText();
+      String name = entry.path("name").asString();
       assertThat(manifest.model(name).orElseThrow().conformance()).as(name)
           .isEqualTo(entry.path("conformance").asBoolean(true));
     }

@@ -2,8 +2,8 @@ package dev.rollcall.tools.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.trace.Json;
 import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;
@@ -58,7 +58,7 @@ class ModuleVerificationTest {
   }
 
   private Verdict verdict() throws IOException {
-    return new JsonMapper().readValue(out.resolve("verdict.json").toFile(), Verdict.class);
+    return Json.mapper().readValue(out.resolve("verdict.json").toFile(), Verdict.class);
   }
 
   @Test

@@ -1,9 +1,9 @@
 package dev.rollcall.conformance.verify.answer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.report.ReportPage.Excerpt;
+import dev.rollcall.conformance.trace.Json;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the comment and formula of each property in a verdict, for the HTML report. Stateless. */
 public final class PropertyComments {
@@ -64,8 +65,8 @@ public final class PropertyComments {
     for (String list : List.of("models", "proofs")) {
       for (JsonNode row : verdict.path(list)) {
         List<String> names = row.path("properties").valueStream()
-            .map(property -> property.isObject() ? property.path("name") : property).map(JsonNode::asText).toList();
-        moduleOf.apply(row.path("name").asText())
+            .map(property -> property.isObject() ? property.path("name") : property).map(Json::text).toList();
+        moduleOf.apply(Json.text(row.path("name")))
             .ifPresent(module -> properties.computeIfAbsent(module, any -> new HashSet<>()).addAll(names));
       }
     }

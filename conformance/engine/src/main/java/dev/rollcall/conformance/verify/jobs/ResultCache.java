@@ -1,7 +1,7 @@
 package dev.rollcall.conformance.verify.jobs;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rollcall.conformance.model.Hash;
+import dev.rollcall.conformance.trace.Json;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A disk cache of job results. Each file is named after its key and has two lines: a checksum, and the result as JSON.
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 public final class ResultCache {
   /** Default cache capacity, about 10 MB: enough for several versions of a spec with hundreds of jobs. */
   private static final int MAX_RESULTS = 4000;
-  private static final JsonMapper JSON = new JsonMapper();
+  private static final JsonMapper JSON = Json.mapper();
 
   private final Path directory;
   private final boolean isFresh;
@@ -68,7 +70,7 @@ public final class ResultCache {
         Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
         return Optional.of(result);
       }
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       // An unreadable file is a cache miss, so the result is computed again.
     }
     return Optional.empty();
@@ -89,7 +91,7 @@ public final class ResultCache {
     if (!areInputsUnmodified.getAsBoolean()) {
       return;
     }
-    String json = JSON.writeValueAsString(result);
+    String json = Json.call(() -> JSON.writeValueAsString(result));
     Path written = Files.createTempFile(Files.createDirectories(directory), "new", "");
     Files.write(written, List.of(Hash.of(json), json));
     Files.move(written, directory.resolve(hash), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

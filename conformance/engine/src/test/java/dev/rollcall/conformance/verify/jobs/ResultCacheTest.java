@@ -61,6 +61,12 @@ class ResultCacheTest {
   }
 
   @Test
+  void a_result_of_another_type_is_a_miss() throws IOException {
+    cacheIn(temp).put("a1", Map.of("unknown", 1));
+    assertThat(cacheIn(temp).find("a1", Verdict.WitnessRow.class)).isEmpty();
+  }
+
+  @Test
   void the_least_recently_used_result_is_evicted_first() throws IOException {
     ResultCache results = new ResultCache(temp, false, () -> true, 2);
     for (String hash : List.of("a1", "b2", "c3")) {

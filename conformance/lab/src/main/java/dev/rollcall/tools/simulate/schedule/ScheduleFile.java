@@ -1,13 +1,8 @@
 package dev.rollcall.tools.simulate.schedule;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.conformance.trace.Json;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.simulate.cluster.BuilderOption;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
@@ -20,6 +15,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes schedules as JSON, with one entry per line. Stateless and thread-safe.
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
  */
 public final class ScheduleFile {
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+      Json.mapper().rebuild().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
   private static final Duration MAX_TIME = Duration.ofDays(30);
 
   private ScheduleFile() {}
@@ -113,9 +114,9 @@ public final class ScheduleFile {
     JsonNode json;
     try {
       json = JSON.readTree(text);
-    } catch (JsonProcessingException e) {
-      throw new BadScheduleException(file + " is not valid JSON: " + e.getOriginalMessage() + " in line "
-          + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()));
+    } catch (JacksonException e) {
+      throw new BadScheduleException(file + " is not valid JSON: " + Json.problem(e) + " in line "
+          + (e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr())));
     }
     Fields head = new Fields(file, json);
     head.onlyHas(Set.of("seed", "nodes", "votes", "probes", "lease", "failureTimeout", "links", "forgetAfter",
@@ -201,7 +202,7 @@ public final class ScheduleFile {
   /** A JSON object, with its location in the file for error messages. */
   private record Fields(String where, JsonNode json) {
     void onlyHas(Set<String> known) {
-      json.fieldNames().forEachRemaining(name -> {
+      json.propertyNames().forEach(name -> {
         if (!known.contains(name)) {
           throw new BadScheduleException(
               where + " has an unknown field " + name + "; remove it, or use one of " + new TreeSet<>(known));
@@ -213,8 +214,9 @@ public final class ScheduleFile {
       try {
         return reader.apply(json.path(name));
       } catch (IllegalArgumentException | DateTimeException e) {
-        throw new BadScheduleException(where + ": " + name + " is " + (json.has(name) ? json.get(name) : "missing")
-            + "; give " + range);
+        throw new BadScheduleException(
+            where + ": " + name + " is " + (json.has(name) ? JSON.writeValueAsString(json.get(name)) : "missing")
+                + "; give " + range);
       }
     }
   }

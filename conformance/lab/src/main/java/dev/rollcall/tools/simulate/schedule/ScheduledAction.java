@@ -1,6 +1,5 @@
 package dev.rollcall.tools.simulate.schedule;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.Protocol;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The action of a {@link Schedule} entry: a fault, the end of a fault, or an application's request. Actions that exist
@@ -244,14 +244,16 @@ public enum ScheduledAction {
     }
 
     static double number(JsonNode json, double min, double max) {
-      return checked(json, json.isNumber() && json.doubleValue() >= min && json.doubleValue() <= max).doubleValue();
+      double number = json.doubleValue(Double.NaN); // NaN if it is not a number, or too large for a double.
+      checked(json, number >= min && number <= max);
+      return number;
     }
 
     /** Parses a list of node names of the form n1, n2 and so on. */
     static List<NodeId> nodes(JsonNode json) {
       List<NodeId> nodes = new ArrayList<>();
       for (JsonNode node : checked(json, json.isArray())) {
-        nodes.add(NodeId.of(checked(node, text(node).matches("n[1-9]\\d{0,2}")).textValue()));
+        nodes.add(NodeId.of(checked(node, text(node).matches("n[1-9]\\d{0,2}")).stringValue()));
       }
       return nodes;
     }
@@ -263,7 +265,7 @@ public enum ScheduledAction {
     }
 
     private static String text(JsonNode json) {
-      return checked(json, json.isTextual()).textValue();
+      return checked(json, json.isString()).stringValue();
     }
 
     /** @throws IllegalArgumentException if the condition is false */
