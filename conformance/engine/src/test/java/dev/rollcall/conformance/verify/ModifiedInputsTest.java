@@ -42,7 +42,10 @@ class ModifiedInputsTest extends DoorVerification {
 
   private Verification verification(Consumer<String> onStage, Consumer<String> afterStage) {
     return new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)), (stage, jobs) -> {
-      stages.add(stage);
+      // Without cached results, two consecutive stages are shown as "specification".
+      if (stages.isEmpty() || !stages.getLast().equals(stage)) {
+        stages.add(stage);
+      }
       onStage.accept(stage);
       return new Progress() {
         @Override
