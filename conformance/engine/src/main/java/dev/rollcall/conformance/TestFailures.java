@@ -186,7 +186,7 @@ final class TestFailures {
 
   /** Returns the file for a failure's trace. A hash in its name keeps two failures of one model apart. */
   private static Path fileFor(String name, String failure) {
-    String stem = name.replace(ItfWriter.SUFFIX, "").replace(' ', '-');
+    String stem = name.replace(ItfWriter.SUFFIX, "").replace(' ', '-').replace('/', '-');
     return OutputFiles.forTrace(
         DIRECTORY.resolve(stem + "-" + Hash.of(failure).substring(0, HASH_DIGITS) + ItfWriter.SUFFIX).toAbsolutePath());
   }

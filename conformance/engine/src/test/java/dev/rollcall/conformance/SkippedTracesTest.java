@@ -1,5 +1,6 @@
 package dev.rollcall.conformance;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Java API does not pass an outdated trace, nor skip a counterexample. */
+/** The Java API does not pass an outdated trace, nor skip a trace or a counterexample. */
 class SkippedTracesTest {
   private static final ExplorableSystem.Factory FACTORY = AnnotatedSystem.of(Once::new);
 
@@ -146,5 +147,30 @@ class SkippedTracesTest {
         {"counterexample": {"action": [], "state": [[1, {"x": 0}]]}}""");
 
     assertThatThrownBy(() -> ConformanceTests.perTrace(temp, FACTORY)).hasMessageStartingWith(dump + ": this counter");
+  }
+
+  @Test
+  void the_traces_in_subdirectories_are_replayed_and_named_by_their_paths() throws IOException {
+    Path deep = Files.createDirectory(temp.resolve("regressions")).resolve("exported.itf.json");
+    Files.writeString(deep, """
+        {"vars": ["x"], "states": [{"x": 0}, {"#meta": {"action": "Go", "params": {}}, "x": 2}]}""");
+
+    assertThat(ConformanceTests.perTrace(temp, FACTORY)).extracting(DynamicTest::getDisplayName)
+        .containsExactly("exported.itf.json", "regressions/exported.itf.json");
+    assertThatThrownBy(() -> run(ConformanceTests.perTrace(temp, FACTORY)))
+        .hasMessageStartingWith("regressions/exported.itf.json diverges");
+  }
+
+  @Test
+  void a_module_in_a_library_directory_is_part_of_the_hash() throws IOException {
+    Path library = Files.createDirectory(temp.resolve("library"));
+    Path module = Files.move(spec, library.resolve("Once.tla"));
+    Path root = Files.writeString(temp.resolve("Root.tla"), "---- MODULE Root ----\nEXTENDS Once\n====\n");
+    TlcRun model = TlcRun.of(root, config).withLibrary(library);
+    String recorded = SpecHash.of(model);
+
+    assertThat(SpecHash.isCurrent(recorded, model)).isTrue();
+    Files.writeString(module, Files.readString(module).replace("Go == x = 0", "Go == x # 1"));
+    assertThat(SpecHash.isCurrent(recorded, model)).isFalse();
   }
 }

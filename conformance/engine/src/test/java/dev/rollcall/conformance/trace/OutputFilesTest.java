@@ -74,4 +74,13 @@ class OutputFilesTest {
     assertThat(OutputFiles.save(wanted, "two")).hasFileName("schedule-4.2.json").hasContent("two");
     assertThat(OutputFiles.save(wanted, "one")).isEqualTo(wanted);
   }
+
+  @Test
+  void a_trace_is_still_recognized_after_git_has_converted_its_line_ends() throws IOException {
+    Path file = TraceFiles.write(temp.resolve("a"), List.of(TRACE)).get(0);
+    assertThat(file).content().contains("\n");
+    Files.writeString(file, Files.readString(file).replace("\n", "\r\n"));
+
+    assertThat(TraceFiles.written(temp.resolve("a"))).containsExactly(file);
+  }
 }
