@@ -2,7 +2,11 @@ package dev.rollcall.conformance.model;
 
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +19,7 @@ import java.util.stream.Collectors;
  * definition, its text is part of the value if it has only one line. An instance reads each file once. Not thread-safe.
  */
 public final class Bounds {
-  private static final List<String> DEFINED = List.of("CONSTRAINT", "ACTION_CONSTRAINT", "VIEW", "SYMMETRY");
+  private static final List<String> DEFINED = List.of("CONSTRAINT", "ACTION_CONSTRAINT", "SYMMETRY", "VIEW");
 
   private final Path specDir;
   private final Configurations configurations;
@@ -24,6 +28,23 @@ public final class Bounds {
   public Bounds(Path specDir) {
     this.specDir = specDir;
     this.configurations = Configurations.in(specDir);
+  }
+
+  /** Lists the constants, constraints, SYMMETRY and VIEW of a run that TLC has loaded, as they are written. */
+  public static List<String> asWritten(TlcRun run) {
+    Map<String, Map<String, String>> sections;
+    try {
+      sections = ConfigSections.of(ConfigFile.text(run.configFile()));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + run.configFile(), e);
+    }
+    List<String> bounds = new ArrayList<>();
+    // A model value such as None = None bounds nothing.
+    sections.getOrDefault("CONSTANTS", Map.of()).values().stream().filter(entry -> !entry.matches("(\\w+) ?= ?\\1"))
+        .forEach(bounds::add);
+    DEFINED.stream().filter(keyword -> run.usesSymmetry() || !keyword.equals("SYMMETRY")).forEach(
+        keyword -> sections.getOrDefault(keyword, Map.of()).keySet().forEach(name -> bounds.add(keyword + " " + name)));
+    return bounds;
   }
 
   /** Returns the values by {@linkplain Claims claim}, such as {@code CONSTANT Nodes}. */
