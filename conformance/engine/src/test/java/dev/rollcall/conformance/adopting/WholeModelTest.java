@@ -135,6 +135,6 @@ class WholeModelTest {
   @Test
   void a_relation_without_any_name_is_refused_with_advice_for_a_single_action() throws IOException {
     assertThatThrownBy(check("IF holders = {} THEN holders' = Clients ELSE holders' = {}", "", "nobody")::check)
-        .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining("`Next == Action`");
+        .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining("`Step == Next`");
   }
 }

@@ -190,12 +190,6 @@ class ClaimsTest {
   }
 
   @Test
-  void undeclared_constants_are_listed_as_ignored() throws IOException {
-    assertThat(Claims.undeclared(meaning(text -> text), CONFIG + "CONSTANTS Mxa = 3 a = a Nat <- [Pool] Twice"))
-        .containsExactly("the undeclared CONSTANT Mxa");
-  }
-
-  @Test
   void pinned_claims_are_read_back_and_a_change_names_every_model() throws IOException {
     Claims old = claims(text -> text);
     Claims now = claims(text -> text.replace("Seats <- 3", "Seats <- 4"));

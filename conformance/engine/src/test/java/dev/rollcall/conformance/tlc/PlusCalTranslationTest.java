@@ -91,4 +91,19 @@ class PlusCalTranslationTest {
     assertThat(Tlc.check(door(module -> withoutGuard(module).replaceFirst(" \\(chksum.*", ""))).outcome())
         .isEqualTo(new Outcome.Passed());
   }
+
+  @Test
+  void a_change_of_fairness_or_options_is_refused_although_the_algorithm_has_the_same_checksum() throws IOException {
+    assertThat(Specs.error(Tlc.check(door(module -> module.replace("--algorithm", "--fair algorithm")))).message())
+        .contains(OUTDATED, "(* PlusCal options (-wf) *)");
+    assertThat(Specs.error(Tlc.check(door(module -> module.replace("(* --", "(* PlusCal options (-wf) *)\n(* --"))))
+        .message()).contains(OUTDATED);
+  }
+
+  @Test
+  void without_a_checksum_of_the_translation_that_of_the_algorithm_decides() throws IOException {
+    UnaryOperator<String> own = module -> editedByHand(module).replace("= \"be94c7b8\"", "\\in STRING");
+    assertThat(Tlc.check(door(own)).outcome()).isEqualTo(new Outcome.Passed());
+    assertThat(Specs.error(Tlc.check(door(module -> withoutGuard(own.apply(module))))).message()).contains(OUTDATED);
+  }
 }

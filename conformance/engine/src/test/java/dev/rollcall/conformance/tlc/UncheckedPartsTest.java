@@ -149,6 +149,37 @@ class UncheckedPartsTest {
     assertThat(Tlc.check(model("CONSTANT K", SPEC + "CONSTANT K = {" + keyword + "}")).passed()).isTrue();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"x", "<<x>>", "some"})
+  void a_subscript_that_lacks_a_variable_is_refused_in_every_run(String subscript) throws IOException {
+    TlcRun run = withSubscript(subscript);
+    assertRefused(run, "M.cfg", 1, "in Both, the subscript", "lacks the variable z");
+    assertRefused(run.withoutProperties(), "M.cfg", 1, "lacks the variable z");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<<x, z>>", "<<some, z>>"})
+  void a_subscript_with_all_variables_is_accepted(String subscript) throws IOException {
+    assertThat(Tlc.check(withSubscript(subscript)).outcome()).isEqualTo(new Outcome.Passed());
+  }
+
+  private TlcRun withSubscript(String subscript) throws IOException {
+    return model("VARIABLE z\nsome == <<x>>\nBoth == x = 0 /\\ z = 0 /\\ [][Next /\\ z' = x]_" + subscript,
+        "SPECIFICATION Both");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Mxa = 1", "Mxa = {a, b}", "Mxa(1) = 2", "Mxa = [M] 1", "Mxa = [Other] 1"})
+  void a_value_for_an_undeclared_constant_is_refused(String assignment) throws IOException {
+    assertRefused(model("Max == 2", SPEC + "CONSTANT " + assignment), "M.cfg", 2, "would ignore the value of Mxa");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Max = 1", "spare = spare", "Small = [Other] TRUE"})
+  void a_value_for_a_definition_and_an_unused_model_value_are_accepted(String assignment) throws IOException {
+    assertThat(Tlc.check(model("Max == 2", SPEC + "CONSTANT " + assignment)).outcome()).isEqualTo(new Outcome.Passed());
+  }
+
   @Tag("slow")
   @Test
   void a_distributed_run_refuses_the_same_models_and_a_postcondition() throws IOException {

@@ -24,13 +24,12 @@ class TheoremsTest extends DoorVerification {
   }
 
   @Test
-  void a_pass_lists_the_theorems_and_undeclared_constants_that_it_ignored() throws Exception {
-    door.replacing("Door.tla", "\\* Situations", "THEOREM Wrong == Spec => []FALSE\n\\* Situations")
-        .replacing("Small.cfg", "MaxUses = 2", "MaxUses = 2 MaxUse = 9");
+  void a_pass_lists_the_theorems_that_it_ignored() throws Exception {
+    door.replacing("Door.tla", "\\* Situations", "THEOREM Wrong == Spec => []FALSE\n\\* Situations");
     Verdict verdict = accept();
     assertThat(verdict.verified()).isTrue();
     assertThat(verdict.notRun()).extracting(Verdict.NotRun::name)
-        .contains("THEOREM Wrong (Door.tla, line 34)", "the undeclared CONSTANT MaxUse");
+        .contains("THEOREM Wrong (Door.tla, line 34)");
   }
 
   @Test

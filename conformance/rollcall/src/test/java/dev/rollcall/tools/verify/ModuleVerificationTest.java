@@ -104,13 +104,12 @@ class ModuleVerificationTest {
   }
 
   @Test
-  void an_undeclared_constant_is_in_the_verdict_with_and_without_a_program() throws IOException {
+  void an_undeclared_constant_is_refused_with_and_without_a_program() throws IOException {
     Files.writeString(spec.resolveSibling("Counter.cfg"), "\nCONSTANT Maxx = 2\n", StandardOpenOption.APPEND);
 
-    run(0, "verify");
-    assertThat(verdict().notRun().toString()).contains("the undeclared CONSTANT Maxx");
-    run(0, "verify", "--exec", program("none"));
-    assertThat(verdict().notRun().toString()).contains("the undeclared CONSTANT Maxx");
+    assertThat(run(2, "verify")).contains("would ignore the value of Maxx");
+    assertThat(run(2, "verify", "--exec", program("none"))).contains("would ignore the value of Maxx");
+    assertThat(out.resolve("report.html")).content().contains("would ignore the value of Maxx");
   }
 
   private void addWarningAndOutput() throws IOException {

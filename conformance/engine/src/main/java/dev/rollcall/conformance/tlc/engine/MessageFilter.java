@@ -29,7 +29,7 @@ final class MessageFilter {
   private static final Set<Integer> REPLACED = Set.of(
       EC.TLC_SUCCESS, EC.TLC_BEHAVIOR_UP_TO_THIS_POINT, EC.TLC_COUNTER_EXAMPLE, EC.TLC_STATE_PRINT1,
       EC.TLC_STATE_PRINT2, EC.TLC_STATE_PRINT3, EC.TLC_BACK_TO_STATE, EC.TLC_NESTED_EXPRESSION,
-      EC.TLC_FEATURE_LIVENESS_CONSTRAINTS, STATE_LEVEL_PROPERTY);
+      EC.TLC_FEATURE_LIVENESS_CONSTRAINTS, EC.TLC_SUBSCRIPT_CONTAIN_NO_STATE_VAR, STATE_LEVEL_PROPERTY);
 
   private static final Pattern WARNING = Pattern.compile("Warning: |(?=TLC Bug: )");
   private static final String OPTION_HINT = "(Use the -nowarning option to disable this warning.)";
