@@ -1,7 +1,7 @@
 package dev.rollcall.conformance.model;
 
 /** Thrown if the spec cannot be parsed or evaluated. The message gives the file and line. */
-public final class BadSpecException extends RuntimeException {
+public class BadSpecException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public BadSpecException(String message) {

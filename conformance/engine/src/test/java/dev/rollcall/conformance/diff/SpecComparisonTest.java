@@ -239,4 +239,24 @@ class SpecComparisonTest {
     before.replacing("Door.tla", "[][Next]_vars", "[][Next]_vars /\\ WF_vars(Next)");
     assertThat(compare().text()).contains("  claim: dropped fairness WF_vars(Next)\n", "1 could not be compared");
   }
+
+  @Test
+  void the_steps_of_a_liveness_model_are_compared_but_not_tried_on_the_implementation() throws IOException {
+    for (DoorSpec version : List.of(before, after)) {
+      version.with("models.json", """
+          {"models": [{"name": "Small", "system": "door", "module": "Door", "set": "quick", "liveness": true}]}""");
+      version.without("mutants/Acquire.free.mutant").without("mutants/Acquire.limit.mutant");
+    }
+    after.replacing("Door.tla", "uses[c] < MaxUses", "uses[c] < 1");
+    assertThat(compare().text()).contains("no longer allowed: Acquire(").doesNotContain("the implementation");
+  }
+
+  @Test
+  void only_the_later_version_is_refused_for_what_tlc_would_ignore() throws IOException {
+    before.replacing("Door.tla", "<<holder, uses>>", "<<holder>>")
+        .replacing("Small.cfg", "MaxUses = 2", "MaxUses = 2 MaxUse = 3");
+    assertThat(compare().text()).contains("changed definition vars");
+    after.replacing("Small.cfg", "MaxUses = 2", "MaxUses = 2 MaxUse = 3");
+    assertThatThrownBy(this::compare).hasMessageContaining("value of MaxUse").hasMessageNotContaining("earlier");
+  }
 }

@@ -1,9 +1,9 @@
 package dev.rollcall.tools.verify;
 
 import dev.rollcall.conformance.diff.SpecComparison;
+import dev.rollcall.conformance.diff.SpecComparison.BadVersionException;
 import dev.rollcall.conformance.diff.SpecDiff;
 import dev.rollcall.conformance.model.BadManifestException;
-import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
@@ -82,7 +82,7 @@ final class DiffCommand implements Callable<Integer> {
         return new SpecComparison(earlier.directory(), workspace.specDir(), Production.systems(),
             workspace.outDir().resolve("diff"), Rollcall.COMMAND + " explore" + workspace.specOption(),
             progress).reporting(Workspace.messagePrinter()).compare(models);
-      } catch (BadManifestException e) {
+      } catch (BadManifestException | BadVersionException e) {
         throw new BadInputException(earlier.withRevision(base, String.valueOf(e.getMessage())));
       }
     }
@@ -128,10 +128,9 @@ final class DiffCommand implements Callable<Integer> {
         return new SpecComparison(before.directory(), after.directory(), Production.systems(),
             workspace.outDir().resolve("diff"), "", progress).reporting(model.messages())
             .compareWithoutManifest(model, libraries);
-      } catch (BadManifestException | BadSpecException e) {
+      } catch (BadManifestException | BadVersionException e) {
         String message = String.valueOf(e.getMessage());
-        boolean isEarlier =
-            message.contains(SpecComparison.IN_EARLIER_VERSION) || message.contains(before.directory().toString());
+        boolean isEarlier = e instanceof BadVersionException bad && bad.isEarlier();
         throw new BadInputException(isEarlier ? earlier.withRevision(base, before.withOriginal(cfg, model, message))
             : after.withOriginal(model.configFile(), model, message));
       }
