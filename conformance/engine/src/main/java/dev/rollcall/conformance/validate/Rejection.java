@@ -2,14 +2,15 @@ package dev.rollcall.conformance.validate;
 
 import dev.rollcall.conformance.replay.Difference;
 import dev.rollcall.conformance.replay.Difference.VariableDifference;
-import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.conformance.report.TextLayout;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -22,11 +23,12 @@ import java.util.stream.Stream;
  * @param recent the preceding events, oldest first
  * @param guards the false conjuncts of the event's action, in the state that came closest to enabling it
  * @param effects the variables that differ between spec and log after the step; empty if a conjunct is false
- * @param mismatch why no action of the spec matches the event; empty if an action matches
+ * @param mismatch why no action of the spec matches the event, or where a property is violated; otherwise empty
+ * @param violated the invariant or action property that is violated, if the spec's steps do match the log
  */
 public record Rejection(
     TraceState event, List<TraceState> recent, List<FalseConjunct> guards, List<VariableDifference> effects,
-    String mismatch) {
+    String mismatch, Optional<String> violated) {
   private static final int WIDTH = 100;
   private static final int MAX_LANES = 6;
 
@@ -39,8 +41,8 @@ public record Rejection(
   /** Returns the explanation as plain text, ending with a newline. */
   public String text() {
     TextLayout out = new TextLayout(WIDTH);
-    out.hanging("REJECTED  ",
-        "event " + event.index() + ", " + event.step() + ": no behaviour of the spec has it here");
+    out.hanging("REJECTED  ", "event " + event.index() + ", " + event.step() + ": "
+        + violated.map(property -> property + " is violated").orElse("no behaviour of the spec has it here"));
     out.blank();
     lanes().forEach(out::line);
     out.blank();

@@ -45,7 +45,7 @@ class LongLogTest {
       StateHandle state = spec.initialStates().get(0);
       for (int i = 0; i < EVENTS; i++) {
         ActionLabel take = spec.actions(state).get(0);
-        state = cache.of(state, take).get(0);
+        state = cache.of(state, take).get(0).to();
         if (i == 1) {
           Value last = state.values().get("last");
           Stream.of(take, state, last, last.parts().iterator().next()).map(WeakReference<Object>::new)
@@ -54,7 +54,7 @@ class LongLogTest {
       }
       ManagementFactory.getMemoryMXBean().gc();
       assertThat(early).hasSize(4).allSatisfy(reference -> assertThat(reference.get()).isNull());
-      assertThat(cache.of(state, spec.actions(state).get(0)).get(0).values().get("last"))
+      assertThat(cache.of(state, spec.actions(state).get(0)).get(0).to().values().get("last"))
           .isEqualTo(Value.recOf(Map.of("n", Value.of(5001 + EVENTS))));
       return true;
     });

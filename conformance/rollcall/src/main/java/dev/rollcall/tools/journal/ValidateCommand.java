@@ -64,11 +64,12 @@ import picocli.CommandLine.Spec;
         "",
         "With --spec FILE.tla, it checks logs of any system against your own specification. Each file is one run, "
             + "with one event per line: {\"action\": \"Write\", \"params\": {\"c\": \"a\"}, \"state\": {\"written\": 2}}. "
-            + "See docs/own-system.md.",
+            + "The run must keep the configuration's invariants and action properties. See docs/own-system.md.",
         "",
         "In such a log, a key such as \"5\" is an integer if the function has only integer keys. To add the first keys "
             + "to an empty function, use #map. If an input has too many possible values to search, such as the current "
-            + "time, supply its value in a preceding event with the action Given. These values are not checked.",
+            + "time, supply its value in a preceding event with the action Given. Only the invariants check these "
+            + "values.",
         "",
         "Search limits: the command inserts up to five unlogged steps before an event. If the event is still "
             + "impossible, it tries inserting steps among the last 30 events. It goes back up to 300 events for steps "

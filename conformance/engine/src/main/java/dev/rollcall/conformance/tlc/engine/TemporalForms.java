@@ -76,7 +76,7 @@ record TemporalForms(FastTool tool) {
   }
 
   /** The parser's own level is that of the definitions before they are overridden. */
-  private int level(Action given) {
+  int level(Action given) {
     Action formula = unwrapped(given);
     String operator = operator(formula);
     if (formula.pred instanceof OpApplNode use

@@ -1,0 +1,148 @@
+package dev.rollcall.conformance.validate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a log is valid only if some matching behaviour keeps the invariants and action properties. */
+class LogPropertiesTest {
+  private static final String SPEC = """
+      ---- MODULE Stairs ----
+      EXTENDS Naturals
+      CONSTANT People
+      VARIABLE x
+      Init == x \\in {0, 10}
+      Up == x' = x + 1
+      Leap == x' \\in {x + 2, x + 3}
+      At(n) == x = n /\\ UNCHANGED x
+      Next == Up \\/ Leap \\/ \\E n \\in 0..20 : At(n)
+      Spec == Init /\\ [][Next]_x /\\ WF_x(Up)
+      NotTwo == x # 2
+      AlwaysNotTwo == []NotTwo
+      EachNotTwo == \\A n \\in {2} : [](x # n)
+      NotFromOne == [][x # 1]_x
+      EachNotFromOne == \\A n \\in {1} : [][x # n]_x
+      Refined == x \\in {0, 10} /\\ NotFromOne /\\ <>(x = 99)
+      StartsLow == x = 0 /\\ [][TRUE]_x
+      Negative == x < 0
+      Arrives == <>(x = 99)
+      Swap == {[p \\in People |-> CHOOSE q \\in People : q # p]}
+      ====
+      """;
+
+  @TempDir
+  private Path temp;
+
+  private TlcRun model(String properties) throws IOException {
+    return TlcRun.of(Files.writeString(temp.resolve("Stairs.tla"), SPEC),
+        Files.writeString(temp.resolve("Stairs.cfg"), "SPECIFICATION Spec CONSTANT People = {a, b} " + properties));
+  }
+
+  /** @param events each an action, followed by the value of x after it if the log shows that */
+  private Validation validate(String properties, Set<String> unlogged, String... events) throws IOException {
+    List<TraceState> log = new ArrayList<>();
+    for (String event : events) {
+      String[] words = event.split(" ", -1);
+      log.add(new TraceState(log.size() + 1, words[0], Map.of(),
+          words.length == 1 ? Map.of() : Map.of("x", Value.of(Long.parseLong(words[1])))));
+    }
+    return TraceValidator.load(model(properties), unlogged, validator -> validator.validate(log.iterator()));
+  }
+
+  private static void assertViolated(Validation found, String property, String place) {
+    Rejection rejection = found.rejection().orElseThrow();
+    assertThat(rejection.violated()).contains(property);
+    assertThat(rejection.mismatch()).startsWith(property + " is violated " + place + ".");
+    assertThat(rejection.text().lines().findFirst().orElseThrow()).endsWith(property + " is violated");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INVARIANT NotTwo", "PROPERTY AlwaysNotTwo", "PROPERTY EachNotTwo", "PROPERTY NotFromOne",
+      "PROPERTY EachNotFromOne", "PROPERTY Refined"})
+  void a_logged_step_that_violates_a_property_is_rejected_with_its_name(String property) throws IOException {
+    Validation found = validate(property, Set.of(), "Up 1", "Up");
+    assertThat(found.events()).isOne();
+    assertViolated(found, property.split(" ", -1)[1], "by event 2");
+  }
+
+  @Test
+  void an_inferred_step_must_keep_the_properties() throws IOException {
+    assertViolated(validate("INVARIANT NotTwo", Set.of("Up"), "Init 0", "At 3"), "NotTwo",
+        "by the unlogged step Up before event 2");
+  }
+
+  @Test
+  void the_search_finds_the_inferred_steps_that_keep_the_properties() throws IOException {
+    Validation found = validate("INVARIANT NotTwo", Set.of("Up", "Leap"), "Init 0", "At 4");
+    assertThat(found.rejection()).isEmpty();
+    assertThat(found.unlogged()).isEqualTo(Map.of("Leap", 1L, "Up", 1L));
+  }
+
+  @Test
+  void one_matching_behaviour_that_keeps_the_properties_is_enough() throws IOException {
+    assertThat(validate("INVARIANT NotTwo", Set.of(), "Init 0", "Leap", "Up").rejection()).isEmpty();
+  }
+
+  @Test
+  void a_violation_that_only_a_later_event_reveals_is_named() throws IOException {
+    Validation found = validate("INVARIANT NotTwo", Set.of(), "Init 0", "Leap", "Up", "At 3");
+    assertThat(found.rejection().orElseThrow().event().index()).isEqualTo(4);
+    assertViolated(found, "NotTwo", "by event 2");
+  }
+
+  @Test
+  void an_impossible_event_is_not_blamed_on_a_property_that_another_behaviour_violates() throws IOException {
+    Rejection rejection = validate("INVARIANT NotTwo", Set.of(), "Init 0", "Leap", "At 9").rejection().orElseThrow();
+    assertThat(rejection.violated()).isEmpty();
+    assertThat(rejection.text()).contains("no behaviour of the spec has it here").doesNotContain("NotTwo");
+  }
+
+  @Test
+  void the_initial_state_must_keep_the_properties() throws IOException {
+    assertViolated(validate("INVARIANT Negative", Set.of(), "Up"), "Negative", "in the initial state");
+    assertViolated(validate("PROPERTY StartsLow", Set.of(), "Up 11"), "StartsLow", "in the initial state");
+  }
+
+  @Test
+  void a_given_value_must_keep_the_invariants_but_is_no_step() throws IOException {
+    assertViolated(validate("INVARIANT NotTwo", Set.of(), "Given 2", "Up"), "NotTwo", "by event 1");
+    assertThat(validate("PROPERTY NotFromOne", Set.of(), "Up 1", "Given 5", "Up").rejection()).isEmpty();
+  }
+
+  @Test
+  void a_rejection_does_not_let_the_next_log_violate_a_property() throws IOException {
+    List<TraceState> log = List.of(new TraceState(1, "Leap", Map.of(), Map.of("x", Value.of(2))));
+    List<Validation> both = TraceValidator.load(model("INVARIANT NotTwo"), Set.of(),
+        validator -> List.of(validator.validate(log.iterator()), validator.validate(log.iterator())));
+    both.forEach(found -> assertViolated(found, "NotTwo", "by event 1"));
+  }
+
+  @Test
+  void liveness_is_listed_as_not_checked_even_with_a_symmetry() throws IOException {
+    String properties = "SYMMETRY Swap PROPERTIES Arrives EachNotTwo NotFromOne Refined";
+    assertThat(validate(properties, Set.of(), "Up").rejection()).isEmpty();
+    assertThat(TraceValidator.load(model(properties), Set.of(), TraceValidator::uncheckedLiveness))
+        .containsExactly("Arrives", "Refined");
+  }
+
+  @Test
+  void a_property_that_would_not_be_checked_as_written_is_refused() {
+    assertThatThrownBy(() -> validate("PROPERTY NotTwo", Set.of(), "Up")).isInstanceOf(SpecErrorException.class)
+        .hasMessageContaining("under INVARIANT");
+  }
+}
