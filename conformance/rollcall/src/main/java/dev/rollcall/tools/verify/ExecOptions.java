@@ -43,19 +43,11 @@ final class ExecOptions {
     return command;
   }
 
-  /**
-   * Rejects a misused option. If {@code withExec} is true, the option must not be combined with {@code --exec}; if
-   * false, the option requires it.
-   */
-  void refuse(String option, boolean withExec) {
-    if (isGiven() == withExec && has(option)) {
-      throw new BadInputException(option + (withExec ? " cannot be combined with --exec" : " needs --exec COMMAND"));
-    }
-  }
-
   /** Rejects the options that a replay of traces would ignore. */
   void refuseUnusedInReplay() {
-    refuse(TIMEOUT, false);
+    if (!isGiven()) {
+      Options.refuse(mixee, "without --exec", TIMEOUT);
+    }
     Options.refuse(mixee, "in a replay, which always requests the trace's choices", "--strict-choices");
   }
 
@@ -67,10 +59,7 @@ final class ExecOptions {
 
   /** Formats the given options for a command line that reproduces this run. */
   String asArguments() {
-    return Shell.option("--exec", command) + (has(TIMEOUT) ? Shell.option(TIMEOUT, timeout.toMillis() + "ms") : "");
-  }
-
-  boolean has(String option) {
-    return mixee.commandLine().getParseResult().hasMatchedOption(option);
+    return Shell.option("--exec", command)
+        + (Options.given(mixee, TIMEOUT) ? Shell.option(TIMEOUT, timeout.toMillis() + "ms") : "");
   }
 }

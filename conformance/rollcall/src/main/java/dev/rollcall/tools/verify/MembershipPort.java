@@ -60,16 +60,11 @@ final class MembershipPort implements AutoCloseable {
         header -> manifest.entry(header.model()).map(entry -> entry.runIn(workspace.specDir()))));
   }
 
-  /** Rejects the names and options that do not apply to a port. */
-  static void requireApplicable(ExecOptions exec, List<String> names, Workspace workspace) {
+  /** Rejects the names that do not apply to a port. */
+  static void requireApplicable(List<String> names, Workspace workspace) {
     if (names.isEmpty() || !names.stream().allMatch(name -> isOfMembership(name, workspace.manifest()))) {
       throw new BadInputException("--exec needs the specification of the program: name " + SYSTEM
           + " or its models for a port of it, or add --spec FILE.tla. With a manifest of your own, use explore");
-    }
-    for (String option : List.of("--accept", "--deep", "--store", "--every-transition", "--rare", "--strict-choices")) {
-      if (exec.has(option)) {
-        throw new BadInputException(option + " does not apply to a port; leave out " + option + " or --exec");
-      }
     }
   }
 

@@ -107,7 +107,9 @@ final class ReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    exec.refuse("--without", true);
+    if (exec.isGiven()) {
+      Options.refuse(command, "with --exec", "--without");
+    }
     exec.refuseUnusedInReplay();
     refuseUnusedOptions();
     boolean isOwn = own.model(workspace.spec()).isPresent();

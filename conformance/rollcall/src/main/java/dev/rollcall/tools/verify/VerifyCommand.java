@@ -205,9 +205,9 @@ final class VerifyCommand implements Callable<Integer> {
     Optional<TlcRun> own = module.own.model(workspace.spec(),
         set.quick || set.full || set.deep || accept || watch || !store.isEmbedded(),
         "--quick, --full, --deep, --accept, --watch or --store fdb");
-    module.exec.refuse("--exec-timeout", false);
-    module.exec.refuse("--rare", false);
-    module.exec.refuse("--strict-choices", false);
+    if (!module.exec.isGiven()) {
+      Options.refuse(command, "without --exec", "--exec-timeout", "--rare", "--strict-choices");
+    }
     if (own.isPresent()) {
       return singleModule(own.get());
     }
@@ -220,7 +220,9 @@ final class VerifyCommand implements Callable<Integer> {
   }
 
   private Subject port() {
-    MembershipPort.requireApplicable(module.exec, scope.names(), workspace);
+    MembershipPort.requireApplicable(scope.names(), workspace);
+    Options.refuse(command, "on a port", "--accept", "--deep", "--store", "--every-transition", "--rare",
+        "--strict-choices");
     Verdict.ScopeRow program = new Verdict.ScopeRow(scope.names(), List.of(), module.exec.program());
     return new Subject(program, VerifyConsole.HEADLINE, Optional.empty(), stores -> {
       try (MembershipPort port = new MembershipPort(module.exec, workspace, module.own)) {

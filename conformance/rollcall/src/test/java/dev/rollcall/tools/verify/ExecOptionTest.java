@@ -180,8 +180,8 @@ class ExecOptionTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
       explore --exec x                      | give a MODEL
-      explore --exec x --mutant m Quick     | --mutant cannot be combined with --exec
-      explore --rare Up Quick               | --rare needs --exec
+      explore --exec x --mutant m Quick     | --mutant has no effect with --exec
+      explore --rare Up Quick               | --rare has no effect without --exec
       explore --cfg My.cfg Quick            | add --spec FILE.tla
       explore --exec 'x Quick               | the quote ' at character 1 is not closed
       explore --exec ./no-such-program Quick | no-such-program

@@ -133,7 +133,7 @@ class MembershipPortTest {
       "optional":["twins"]  | QuickClones         | needs a port that lists clones under "optional"
       "optional":[]         | LivenessQuick       | checks only the specification
       "optional":[]         | membership locks    | name membership or its models
-      "optional":[]         | membership --accept | --accept does not apply to a port
+      "optional":[]         | membership --accept | --accept has no effect on a port
       """)
   void a_run_that_would_claim_too_much_is_refused(String declaration, String arguments, String message)
       throws IOException {

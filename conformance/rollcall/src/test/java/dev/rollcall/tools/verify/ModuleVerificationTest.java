@@ -265,7 +265,7 @@ class ModuleVerificationTest {
     assertThat(run(2, "check", "--list", "--print-cfg", "Counter")).contains("--print-cfg has no effect");
     assertThat(run(2, "check", "--print-cfg", "Counter", "--pin")).contains("checks nothing");
     assertThat(run(2, "explore", "--list", "Counter")).contains("leave out --list or Counter");
-    assertThat(run(2, "explore", "--exec-timeout", "5s")).contains("--exec-timeout needs --exec");
+    assertThat(run(2, "explore", "--exec-timeout", "5s")).contains("--exec-timeout has no effect without --exec");
 
     Files.writeString(spec.resolve("models.json"), """
         {"models": [{"name": "Counter", "module": "Counter", "system": "counter", "set": "full"}]}""");
@@ -312,8 +312,8 @@ class ModuleVerificationTest {
   @Test
   void options_for_the_other_kind_of_specification_are_refused() {
     assertThat(run(2, "verify", "--accept")).contains("with --spec FILE.tla, give no --quick");
-    assertThat(run(2, "verify", "--rare", "Up")).contains("--rare needs --exec");
-    assertThat(run(2, "verify", "--exec-timeout", "5s")).contains("--exec-timeout needs --exec");
+    assertThat(run(2, "verify", "--rare", "Up")).contains("--rare has no effect without --exec");
+    assertThat(run(2, "verify", "--exec-timeout", "5s")).contains("--exec-timeout has no effect without --exec");
     assertThat(CommandRun.of("verify", "--exec", "program").err()).contains("add --spec FILE.tla");
   }
 

@@ -28,11 +28,11 @@ class TraceCommandRefusalsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      replay TRACE --exec-timeout 1s                             | --exec-timeout needs --exec
+      replay TRACE --exec-timeout 1s                             | --exec-timeout has no effect without --exec
       replay TRACE --strict-choices                              | --strict-choices has no effect
       replay TRACE --traces TEMP                                 | --traces has no effect
       replay TRACE TEMP                                          | there are no traces
-      report TRACE --exec-timeout 1s                             | --exec-timeout needs --exec
+      report TRACE --exec-timeout 1s                             | --exec-timeout has no effect without --exec
       report TRACE --strict-choices                              | --strict-choices has no effect
       report TRACE --traces TEMP                                 | --traces has no effect
       report TRACE --without SendHeartbeat.alive                 | --without has no effect
