@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,6 +34,19 @@ class CheckOrderTest extends DoorVerification {
   private static final String UNWITNESSED_GUARD = "\n  /\\ \\A d \\in Clients \\ {c} : uses[c] + uses[d] # 3";
 
   private final List<StageResult> passed = new ArrayList<>();
+  private final List<String> shownJobs = new CopyOnWriteArrayList<>();
+  private final Progress progress = new Progress() {
+    @Override
+    public void at(String job, String what) {}
+
+    @Override
+    public void done(String job) {
+      shownJobs.add(job);
+    }
+
+    @Override
+    public void close() {}
+  };
 
   @BeforeEach
   void acceptTheSpec() throws IOException {
@@ -48,7 +62,7 @@ class CheckOrderTest extends DoorVerification {
 
   private Verification failingFast(Door.Flaw... flaws) {
     Systems systems = new Systems(Map.of("door", new Implementation(Door.factory(flaws), List.of(NO_FREE))));
-    return new Verification(options("out", 1, true, false), systems, (stage, jobs) -> Progress.NONE, problem -> {})
+    return new Verification(options("out", 1, true, false), systems, (stage, jobs) -> progress, problem -> {})
         .reporting(passed::add);
   }
 
@@ -166,6 +180,7 @@ class CheckOrderTest extends DoorVerification {
     Verdict verdict = failingFast().run();
 
     assertOnlyProblem(verdict, "diverges from model First", "did what the spec forbids");
+    assertThat(shownJobs).contains("First, steps and refusals only").noneMatch(job -> job.contains(" with "));
     assertThat(verdict.models()).map(Verdict.ModelRow::name).containsExactly("First");
     assertThat(verdict.explorations()).map(Verdict.ExplorationRow::passed).containsExactly(false);
     assertThat(verdict.suites()).isEmpty();
