@@ -11,6 +11,9 @@ import java.util.Optional;
  * with the spec.
  */
 public interface OtherPaths {
+  /** The rule that a step declares all its reads, so that they are fetched in one round trip. */
+  String READS_ARE_DECLARED = "ReadsAreDeclared";
+
   /**
    * Runs an enabled step on its other paths. Leaves the system in an arbitrary state.
    *

@@ -83,7 +83,9 @@ public sealed interface ReplayResult {
     HIDDEN_STATE_DIFFERS("the implementation reaches the spec's state, but its hidden state depends on the path taken"),
     NOT_ONE_EXECUTION("after an unknown outcome, the implementation does not end in the state of a single execution"),
     TORN("the step failed on an injected store failure, but changed the implementation's state"),
-    RETURN_DIFFERS("the implementation returns a different value than the spec");
+    RETURN_DIFFERS("the implementation returns a different value than the spec"),
+    /** The step is right, but it does not prefetch all that it reads. */
+    UNDECLARED_READ("the step reads keys that it has not declared, which costs an extra round trip");
 
     final String text;
 

@@ -14,6 +14,7 @@ const DIVERGENCES = {
   HIDDEN_STATE_DIFFERS: ["After ", ", the implementation's hidden state depends on the path taken"],
   NOT_ONE_EXECUTION: ["After an unknown commit outcome, ", " does not take effect exactly once"],
   RETURN_DIFFERS: ["", " returns a different value than the specification"],
+  UNDECLARED_READ: ["", " reads keys that it has not declared, which costs an extra round trip"],
   TORN: ["After an injected store failure, ", " leaves the implementation's state changed"]
 };
 
@@ -52,7 +53,7 @@ function comparedRows(specified, actual) {
 
 /** Renders the final spec and implementation states side by side; undefined if the trace lacks the latter. */
 function comparison(trace) {
-  const {implementation, kind, tried} = trace.notes;
+  const {implementation, tried} = trace.notes;
   if (!implementation) {
     return undefined;
   }
@@ -64,7 +65,7 @@ function comparison(trace) {
   const head = (text, detail) => element("th", {scope: "col"}, text, " ", element("small", {}, detail));
   return element("table", {class: "comparison", "aria-label": "State of the specification and of the implementation"},
     element("thead", {}, element("tr", {}, element("td"), head("Specification", tried ? "unchanged" : "after the step"),
-      element("td"), head("Implementation", kind === "REFUSED" ? "before it refused" : "after the step"))),
+      element("td"), head("Implementation", "after the step"))),
     comparedRows(specified, {...specified, ...JSON.parse(implementation)}).map(([lane, rows]) => element("tbody", {},
       element("tr", {}, element("th", {scope: "rowgroup", colspan: 4}, lane || "shared")), rows.map(row))));
 }
@@ -77,10 +78,10 @@ function javaClass() {
 
 function failure(trace) {
   const {tried, unproved, story, details, kind, command: again} = trace.notes;
-  const {guards, definitions} = trace.comment;
+  const {guards, changedGuards, definitions, remarks} = trace.comment;
   const states = comparison(trace);
   const outdated = details?.match(/^(Outdated read: )(.*(?:\n  .*)*)/m);
-  const isExplained = kind === "INVARIANT_VIOLATED"
+  const isExplained = ["INVARIANT_VIOLATED", "UNDECLARED_READ"].includes(kind)
     || (states && ["STATE_DIFFERS", "PERFORMED_THOUGH_DISABLED"].includes(kind));
   return element("article", {}, element("h3", {}, headline(trace)), element("div", {class: states && "beside"},
     element("div", {},

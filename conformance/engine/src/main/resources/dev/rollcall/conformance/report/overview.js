@@ -91,7 +91,7 @@ function violation() {
     text ? element("p", {}, prose(text)) : "",
     formula ? element("figure", {}, definition(formula, []), element("figcaption", {class: "quiet"}, `${formula.module}.tla`)) : "",
     others.length ? element("p", {}, `Also violated: ${others.join(", ")}.`) : "",
-    verdict.answer.kind === "inconsistent" ? element("p", {}, conclusion()) : ""];
+    verdict.answer.kind === "inconsistent" || first === "ReadsAreDeclared" ? element("p", {}, conclusion()) : ""];
 }
 
 /** Names the properties whose proof failed, and the guarantees of the selected models that the run has left open. */

@@ -11,6 +11,7 @@ import dev.rollcall.tools.harness.ProcessDriver;
 import dev.rollcall.tools.harness.Speculation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -25,8 +26,9 @@ public final class SnapshotCheck {
   private final ExplorableSystem system;
   private final ProcessDriver driver;
 
-  /** The latest step that could read an outdated snapshot, and the state before it. */
+  /** The latest step that could read an outdated snapshot. */
   private Supplier<StepResult> latest;
+  /** The state before that step; null if it had an injected failure, because its caller then has the state. */
   private Object beforeLatest;
 
   /** @param rest the state besides the variables */
@@ -68,7 +70,7 @@ public final class SnapshotCheck {
 
   /** Runs a step with an injected failure, after which it may read an outdated snapshot. */
   public FaultedStep runFaulted(Supplier<FaultedStep> step) {
-    beforeLatest = system.snapshot();
+    beforeLatest = null;
     latest = () -> step.get().result();
     return step.get();
   }
@@ -76,19 +78,22 @@ public final class SnapshotCheck {
   /**
    * Returns the keys whose outdated values made a difference to the latest step. It repeats the step without and with
    * them, so it is meant for the report of a failure.
+   *
+   * @param beforeFault the state before the step, if it had an injected failure. Without it, no key is ruled out
    */
-  public List<String> harmfulReads() {
+  public List<String> harmfulReads(Optional<Object> beforeFault) {
     List<String> keys = driver.cluster().shared().outdatedReads().keys();
-    if (keys.isEmpty() || latest == null) {
+    Optional<Object> before = Optional.ofNullable(beforeLatest).or(() -> beforeFault);
+    if (keys.isEmpty() || latest == null || before.isEmpty()) {
       return keys;
     }
-    Object onCurrent = driver.speculation().declining(this::repeatLatest);
-    return repeatLatest().equals(onCurrent) ? List.of() : keys;
+    Object onCurrent = driver.speculation().declining(() -> repeatLatest(before.get()));
+    return repeatLatest(before.get()).equals(onCurrent) ? List.of() : keys;
   }
 
   /** Returns all that a check can see of the step's end, as a value. */
-  private Object repeatLatest() {
-    system.restore(beforeLatest);
+  private Object repeatLatest(Object before) {
+    system.restore(before);
     try {
       return List.of(endOf(latest.get()), system.violatedInvariants().stream().map(InvariantViolation::name).toList());
     } catch (RuntimeException | AssertionError e) {

@@ -15,6 +15,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.DelayedStore;
 import dev.rollcall.store.scripted.Fault;
 import dev.rollcall.store.scripted.FaultScript;
+import dev.rollcall.tools.harness.InterceptedStore;
 import dev.rollcall.tools.harness.ProcessDriver;
 import dev.rollcall.tools.harness.SharedStore;
 import dev.rollcall.tools.harness.SimulatedCluster;
@@ -38,8 +39,6 @@ public final class StepPaths implements OtherPaths, DelayedStore.Timer {
    * no effect.
    */
   static final String ONCE = "OutcomeMatchesEffect";
-  /** Property: a step declares all its reads, so that they are fetched in one round trip. */
-  static final String DECLARED = "ReadsAreDeclared";
 
   private static final DelayedStore.Latency LATENCY = new DelayedStore.Latency(Duration.ofNanos(2), Duration.ZERO);
   private static final StepResult CONFLICT = StepResult.refused(Refusal.CONFLICT.name());
@@ -99,8 +98,10 @@ public final class StepPaths implements OtherPaths, DelayedStore.Timer {
     roundTrips = 0;
     End once = run(step, from, new DelayedStore(shared.store(), () -> LATENCY, this), false);
     if (roundTrips > budget) {
-      return Optional.of(new InvariantViolation(DECLARED,
-          step.step() + " reads in " + roundTrips + " round trips; list all that it reads in declareReads"));
+      UndeclaredReads undeclared = new UndeclaredReads();
+      run(step, from, new InterceptedStore(shared.store(), undeclared::tracked), false);
+      return Optional.of(new InvariantViolation(READS_ARE_DECLARED, step.step() + " reads in " + roundTrips
+          + " round trips, because its declareReads omits " + String.join(", ", undeclared.keys())));
     }
     List<End> allowed = List.of(once, new End(CONFLICT, before), isRepeatable ? new End(CONFLICT, once.state) : once,
         run(step, from, new FailingStore(shared, FailingStore.NEVER, FaultScript.always(Fault.UNAVAILABLE)), false));

@@ -204,8 +204,13 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
   }
 
   @Override
-  public List<String> outdatedReads() {
-    return snapshotCheck.harmfulReads();
+  public List<String> outdatedReads(Optional<Object> beforeFault) {
+    return snapshotCheck.harmfulReads(beforeFault);
+  }
+
+  @Override
+  public Optional<String> refusingGuard() {
+    return driver.latestRefusal().guard();
   }
 
   @Override

@@ -59,7 +59,7 @@ class SnapshotCheckTest {
     try (ExplorableSystem system = afterResignation(new MembershipFactory())) {
       system.perform("SendHeartbeat", N2);
       assertThat(readOutdated(system)).isNotEmpty();
-      assertThat(((Transactional) system).outdatedReads()).isEmpty();
+      assertThat(((Transactional) system).outdatedReads(Optional.empty())).isEmpty();
     }
   }
 
@@ -70,10 +70,11 @@ class SnapshotCheckTest {
       // Under a failure, only a sample of the states offers the outdated snapshot. Each round leads to a new state.
       for (int round = 0; round < 200; round++) {
         List.of("NodeLeave", "NodeLeaveComplete", "NodeJoin").forEach(action -> system.perform(action, N2));
+        Object before = system.snapshot();
         system.performUnder(StoreFault.UNKNOWN_NOT_COMMITTED, "SendHeartbeat", N1,
             () -> system.perform("NodeJoin", N2));
         outdated += readOutdated(system).size();
-        assertThat(((Transactional) system).outdatedReads()).isEmpty();
+        assertThat(((Transactional) system).outdatedReads(Optional.of(before))).isEmpty();
       }
     }
     assertThat(outdated).isPositive();
@@ -152,7 +153,7 @@ class SnapshotCheckTest {
       assertThatThrownBy(() -> system.perform("SendHeartbeat", N2)).isInstanceOf(RuleViolation.class)
           .hasMessageStartingWith(SnapshotCheck.NAME + ": SendHeartbeat ends differently on an outdated snapshot")
           .hasMessageContaining(isWrongIfVacant ? "Left -> Leaving" : "Leaving -> Left");
-      assertThat(((Transactional) system).outdatedReads()).contains("cluster/replay/primary");
+      assertThat(((Transactional) system).outdatedReads(Optional.empty())).contains("cluster/replay/primary");
     }
   }
 }

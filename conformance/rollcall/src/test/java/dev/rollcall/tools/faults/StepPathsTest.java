@@ -132,6 +132,7 @@ class StepPathsTest {
         reads.key(attempt.context().keys().node(attempt.self()));
       }
     });
-    assertThat(violated(new MembershipFactory(flawed), "SendHeartbeat")).startsWith(StepPaths.DECLARED);
+    assertThat(violated(new MembershipFactory(flawed), "SendHeartbeat")).startsWith(StepPaths.READS_ARE_DECLARED)
+        .endsWith("3 round trips, because its declareReads omits cluster/replay/heartbeats/n1, cluster/replay/primary");
   }
 }

@@ -79,7 +79,8 @@ class EqualStepsTest {
       @Override
       public void declareReads(Attempt attempt, ReadSet reads) {}
     });
-    assertThat(explore(flawed, ALL_STEPS.sampling()).divergence().orElseThrow().text("")).contains("ReadsAreDeclared");
+    assertThat(explore(flawed, ALL_STEPS.sampling()).divergence().orElseThrow().text(""))
+        .contains("the step reads keys that it has not declared", "ReadsAreDeclared", "cluster/replay/nodes/n1");
   }
 
   /**

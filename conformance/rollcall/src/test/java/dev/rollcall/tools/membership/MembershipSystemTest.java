@@ -11,6 +11,8 @@ import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.StepCheck;
+import dev.rollcall.conformance.replay.StepCheck.Transactional;
+import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.Value;
@@ -47,6 +49,22 @@ class MembershipSystemTest {
 
   private static Map<String, Value> process(String name) {
     return Map.of("p", Value.of(name));
+  }
+
+  @Test
+  void the_refusing_guard_is_named_also_if_another_one_has_the_same_code() {
+    try (SystemUnderTest system = start()) {
+      Transactional details = (Transactional) system;
+      Map<String, Value> forgetN1 = Map.of("d", Value.of("n2"), "t", Value.of("n1"));
+      system.perform("NodeJoin", process("n1"));
+      system.perform("NodeJoin", process("n2"));
+      assertThat(system.perform("NodeForget", forgetN1)).isEqualTo(StepResult.refused("NOT_IN_THIS_STATE"));
+      assertThat(details.refusingGuard()).contains("NodeForget.active");
+      system.perform("NodeJoinComplete", process("n2"));
+      assertThat(details.refusingGuard()).isEmpty();
+      assertThat(system.perform("NodeForget", forgetN1)).isEqualTo(StepResult.refused("NOT_IN_THIS_STATE"));
+      assertThat(details.refusingGuard()).contains("NodeForget.failed");
+    }
   }
 
   @Test

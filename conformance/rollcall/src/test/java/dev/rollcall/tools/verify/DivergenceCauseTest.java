@@ -42,7 +42,8 @@ class DivergenceCauseTest {
     replace(spec.resolve("Tiny.cfg"), "SYMMETRY Symmetry", "");
 
     assertThat(failure(spec, "explore", "Tiny", "--workers", "1"))
-        .contains("at step 3, NodeJoin(p = n2): the spec takes this step", "OTHER_SETTINGS")
+        .contains("at step 3, NodeJoin(p = n2): the spec takes this step",
+            "its guard NodeJoin.settings is false (OTHER_SETTINGS)")
         .doesNotContainIgnoringCase("outdated read");
   }
 

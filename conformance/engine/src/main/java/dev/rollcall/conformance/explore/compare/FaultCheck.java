@@ -31,6 +31,7 @@ public final class FaultCheck {
   /** Performs a step with one injected fault. Returns null if the action does not use the store. */
   private FaultedStep perform(ActionInstance step, StoreFault fault, Object from, Map<String, Value> wanted) {
     system.restore(from);
+    check.beginFaultIn(from);
     FaultedStep taken = system.performUnder(fault, step.action(), step.params(), wanted).orElse(null);
     if (taken != null && taken.struck()) {
       counts.count(step.action(), fault.kind());

@@ -148,6 +148,7 @@ public final class LateResolutionCheck {
     List<StepResult> results = new ArrayList<>();
     latest = instance(others.get(0));
     system.restore(from);
+    check.beginFaultIn(from);
     system.performUnder(fault, taken.get(step).action(), taken.get(step).params(), () -> {
       Object unsettled = system.snapshot();
       for (int other : others) {

@@ -115,7 +115,8 @@ public final class Answers {
     List<String> ending = List.of();
     List<String> tail = new ArrayList<>();
     if (trace.isPresent() && kind != Kind.UNPROVED) {
-      head.addAll(wrapped(verdict + headline(trace.get(), text.get(0))));
+      head.addAll(wrapped(isUndeclaredRead(trace.get()) ? extraRoundTrip(trace.get())
+          : verdict + headline(trace.get(), text.get(0))));
       head.addAll(consequences(cause, trace.get()));
       DivergenceCause atFault = DivergenceCause.ofSaved(trace.get(), modelOf(trace.get()));
       body = steps(trace.get(), variablesAtFault(trace.get(), atFault.guards()));
@@ -303,8 +304,9 @@ public final class Answers {
 
   /** Describes the implementation's missing guard or other mismatch, and names the Java class to edit. */
   private List<String> divergence(Trace trace, DivergenceCause cause, int room) {
-    List<String> lines = cause.guards().isEmpty()
-        ? trace.header().notes().getOrDefault("details", "").lines().filter(line -> !line.isBlank()).toList()
+    // For an undeclared read, the headline has all the details.
+    String details = isUndeclaredRead(trace) ? "" : trace.header().notes().getOrDefault("details", "");
+    List<String> lines = cause.guards().isEmpty() ? details.lines().filter(line -> !line.isBlank()).toList()
         : cause.guardLines().stream().map(Answers::cut).toList();
     List<String> shown = new ArrayList<>(lines.subList(0, lines.size() > room ? room - 1 : lines.size()));
     if (shown.size() < lines.size()) {
