@@ -3,9 +3,12 @@ package dev.rollcall.conformance.model;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.PrefixShrinker;
 import dev.rollcall.conformance.replay.ReplayResult;
+import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.Evaluator;
+import dev.rollcall.conformance.tlc.Evaluator.Conjunct;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.Evaluator.TrueConjunct;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -70,9 +73,14 @@ public record DivergenceCause(List<FalseConjunct> guards, Optional<String> actio
 
   /** Returns a line for each guard, followed by the values that it read. */
   public List<String> guardLines() {
+    return guardLines("Broken guard", guards);
+  }
+
+  /** Like {@link #guardLines()}, for any guards. */
+  public static List<String> guardLines(String heading, List<? extends Conjunct> guards) {
     List<String> lines = new ArrayList<>();
-    for (FalseConjunct guard : guards) {
-      lines.add("Broken guard: " + describe(guard));
+    for (Conjunct guard : guards) {
+      lines.add(heading + ": " + describe(guard));
       guard.values().forEach((name, value) -> lines.add("    " + name + " = " + value));
     }
     return lines;
@@ -83,7 +91,7 @@ public record DivergenceCause(List<FalseConjunct> guards, Optional<String> actio
   }
 
   /** Returns a guard's formula and location, on one line. */
-  public static String describe(FalseConjunct guard) {
+  public static String describe(Conjunct guard) {
     return guard.formula().replaceAll("\\s+", " ") + " (" + guard.module() + ".tla, line " + guard.line() + ")";
   }
 
@@ -102,9 +110,27 @@ public record DivergenceCause(List<FalseConjunct> guards, Optional<String> actio
    */
   static Optional<List<FalseConjunct>> falseGuards(Evaluator spec, TraceState at, Predicate<String> isStep) {
     StateHandle state = spec.with(spec.initialStates().get(0), at.vars());
+    return labelOf(spec, state, isStep).map(label -> spec.falseConjuncts(state, label));
+  }
+
+  /** Returns the guards that allow the last step of a trace; none if TLC cannot tell. */
+  public static List<TrueConjunct> guardsOfLastStep(Trace trace, TlcRun model) {
+    TraceState last = trace.states().getLast();
+    try {
+      return Tlc.evaluate(model, spec -> {
+        StateHandle from = spec.with(spec.initialStates().get(0), trace.states().get(trace.steps() - 1).vars());
+        return labelOf(spec, from, last.step()::equals)
+            .map(label -> spec.trueConjuncts(from, label, spec.with(from, last.vars()))).orElse(List.of());
+      });
+    } catch (SpecErrorException | IllegalArgumentException e) {
+      return List.of();
+    }
+  }
+
+  private static Optional<ActionLabel> labelOf(Evaluator spec, StateHandle state, Predicate<String> isStep) {
     return spec.actions(state).stream()
         .filter(label -> isStep.test(label.step()) || state.choices(label, Optional.empty()).stream()
             .anyMatch(all -> isStep.test(TraceState.step(label.action(), all))))
-        .findFirst().map(label -> spec.falseConjuncts(state, label));
+        .findFirst();
   }
 }

@@ -57,7 +57,7 @@ public final class ReportPage {
   public record Guarantee(String property, String statement) {}
 
   /**
-   * A guard conjunct that was false when the implementation took the step.
+   * A conjunct of a guard, with the values that decide it.
    *
    * @param formula the source text of the conjunct
    * @param module the module that contains it
@@ -74,16 +74,21 @@ public final class ReportPage {
    *
    * @param group the heading under which the trace is listed
    * @param guards why the spec forbids the step that was tried at the end of the trace
+   * @param changedGuards the edited guards that allow the last step of a counterexample
    * @param definitions the TLA+ definitions of that step
+   * @param remarks sentences that a reader needs to understand the trace's names
    */
-  public record Comment(String group, List<Guard> guards, List<Excerpt> definitions) {
+  public record Comment(
+      String group, List<Guard> guards, List<Guard> changedGuards, List<Excerpt> definitions, List<String> remarks) {
     public Comment {
       guards = List.copyOf(guards);
+      changedGuards = List.copyOf(changedGuards);
       definitions = List.copyOf(definitions);
+      remarks = List.copyOf(remarks);
     }
 
     public Comment(String group) {
-      this(group, List.of(), List.of());
+      this(group, List.of(), List.of(), List.of(), List.of());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.verify;
 
+import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
@@ -12,7 +13,9 @@ import dev.rollcall.conformance.report.ReportPage.Guard;
 import dev.rollcall.conformance.report.ReportPage.Track;
 import dev.rollcall.conformance.report.ViolatedProperty;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Evaluator.Conjunct;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
+import dev.rollcall.conformance.tlc.Evaluator.TrueConjunct;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.SyntaxErrors;
 import dev.rollcall.conformance.tlc.Tlc;
@@ -25,8 +28,10 @@ import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Json;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
+import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.conformance.verify.answer.ChangedGuards;
 import dev.rollcall.conformance.verify.answer.PropertyComments;
 import dev.rollcall.conformance.verify.jobs.CacheKeys;
 import dev.rollcall.conformance.verify.jobs.ResultCache;
@@ -50,6 +55,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -59,20 +65,24 @@ import tools.jackson.databind.node.JsonNodeFactory;
 public final class RunPage {
   /** Maximum size of a state graph in the report; larger graphs are unreadable. */
   private static final int MAX_STATES = 600;
+  private static final String VERDICT = "verdict.json";
 
   private final Path specDir;
   private final Manifest manifest;
   private final Optional<TlcRun> own;
   private final SpecText text;
   private final ReportPage page;
+  private final Function<TraceHeader, List<String>> remarks;
   private final List<String> failingModules = new ArrayList<>();
   private String brokenGuard = "";
 
   /**
    * @param specDir directory of the spec and its manifest
    * @param tracks how the variables of the spec are drawn
+   * @param remarks explains the names in a trace
    */
-  public RunPage(Path specDir, List<Track> tracks) throws IOException {
+  public RunPage(Path specDir, List<Track> tracks, Function<TraceHeader, List<String>> remarks) throws IOException {
+    this.remarks = remarks;
     this.specDir = specDir;
     this.manifest = Manifest.readIgnoringUnlisted(specDir);
     this.own = Optional.empty();
@@ -84,6 +94,7 @@ public final class RunPage {
 
   /** Creates an HTML report for traces of a single model, without a manifest. The report shows all variables. */
   public RunPage(TlcRun model) {
+    this.remarks = header -> List.of();
     this.specDir = model.specDir();
     this.manifest = Manifest.EMPTY;
     this.own = Optional.of(model);
@@ -103,11 +114,7 @@ public final class RunPage {
    */
   public void addRun(Path tracesDir, Path outDir) throws IOException {
     RunFiles files = new RunFiles(specDir, tracesDir, outDir);
-    Path file = outDir.resolve("verdict.json");
-    JsonNode verdict = Json.call(() -> Json.mapper().readTree(file.toFile()));
-    Instant ended = Files.getLastModifiedTime(file).toInstant();
-    page.put("verdict", verdict);
-    page.put("ended", ended.toString());
+    JsonNode verdict = addVerdict(page, outDir);
     page.put("comments", PropertyComments.of(verdict, specDir, this::moduleOf));
     List<String> names = verdict.path("scope").path("names").valueStream().map(Json::text).toList();
     Manifest selected = Scope.of(names, manifest, specDir).selected();
@@ -117,7 +124,8 @@ public final class RunPage {
       addGraphs(selected, new ResultCache(files.cacheDir(), false, inputs::areUnmodified));
     } else {
       // Ignore failure traces that earlier runs left behind.
-      Instant begun = ended.minus(Duration.ofMillis((long) (1000 * verdict.get("seconds").asDouble(0)) + 1000));
+      Instant begun =
+          endOfRun(outDir).minus(Duration.ofMillis((long) (1000 * verdict.get("seconds").asDouble(0)) + 1000));
       addFailures(files.failuresDir(), begun);
       addFailures(files.counterexamplesDir(), begun);
       addViolated(verdict, selected);
@@ -134,6 +142,25 @@ public final class RunPage {
     verdict.get("specTaken").propertyNames().forEach(actions::add);
     page.put("actionsWith", selected.mutants().stream().map(Manifest.Mutant::action).distinct()
         .collect(Collectors.toMap(name -> name, name -> text.actionsWith(name, actions))));
+  }
+
+  /** Writes a page with only the verdict of a run, whose spec may be unreadable, and returns the file. */
+  public static Path writeVerdict(Path outDir, Path file) throws IOException {
+    ReportPage page = new ReportPage(List.of());
+    addVerdict(page, outDir);
+    page.write(file);
+    return file;
+  }
+
+  private static JsonNode addVerdict(ReportPage page, Path outDir) throws IOException {
+    JsonNode verdict = Json.call(() -> Json.mapper().readTree(outDir.resolve(VERDICT).toFile()));
+    page.put("verdict", verdict);
+    page.put("ended", endOfRun(outDir).toString());
+    return verdict;
+  }
+
+  private static Instant endOfRun(Path outDir) throws IOException {
+    return Files.getLastModifiedTime(outDir.resolve(VERDICT)).toInstant();
   }
 
   private Optional<String> moduleOf(String entry) {
@@ -212,27 +239,31 @@ public final class RunPage {
     return ItfReader.readAll(file);
   }
 
-  /** Adds a trace. If it ends with a step that the spec forbids, the page also shows the violated guard. */
+  /**
+   * Adds a trace. If it ends with a step that the spec forbids, the page also shows the violated guard. If it is a
+   * counterexample, the page shows the edited guards that allow its last step.
+   */
   public void add(String name, Trace trace, String group) throws IOException {
     String tried = trace.header().notes().getOrDefault("tried", "");
-    if (tried.isEmpty()) {
-      page.add(name, trace, new Comment(group));
-      return;
-    }
-    List<FalseConjunct> broken = DivergenceCause.ofSaved(trace,
+    List<FalseConjunct> broken = tried.isEmpty() ? List.of() : DivergenceCause.ofSaved(trace,
         own.or(() -> manifest.entry(trace.header().model()).map(model -> model.runIn(specDir)))).guards();
-    List<Guard> guards = broken.stream()
-        .map(c -> new Guard(c.formula(), c.module(), c.line(), c.values().entrySet().stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, value -> value.getValue().literal(), (first, second) -> first,
-                LinkedHashMap::new))))
-        .toList();
-    List<Excerpt> definitions =
-        guards.stream().flatMap(g -> text.at(g.module(), g.line()).stream()).distinct().toList();
     if (brokenGuard.isEmpty()) {
       brokenGuard = broken.stream().map(DivergenceCause::describe).collect(Collectors.joining(", "));
     }
-    page.add(name, trace,
-        new Comment(group, guards, guards.isEmpty() ? text.of(tried.replaceAll("\\(.*", "")) : definitions));
+    List<TrueConjunct> changed = own.isPresent() || !ChangedGuards.applyTo(trace) ? List.of()
+        : ChangedGuards.ofLastStep(trace, specDir, manifest, Definitions.changed(specDir));
+    List<Excerpt> definitions = Stream.<Conjunct>concat(broken.stream(), changed.stream())
+        .flatMap(guard -> text.at(guard.module(), guard.line()).stream()).distinct().toList();
+    page.add(name, trace, new Comment(group, shown(broken), shown(changed),
+        definitions.isEmpty() ? text.of(tried.replaceAll("\\(.*", "")) : definitions, remarks.apply(trace.header())));
+  }
+
+  private static List<Guard> shown(List<? extends Conjunct> guards) {
+    return guards.stream().map(guard -> {
+      Map<String, String> values = new LinkedHashMap<>();
+      guard.values().forEach((name, value) -> values.put(name, value.literal()));
+      return new Guard(guard.formula(), guard.module(), guard.line(), values);
+    }).toList();
   }
 
   /** Returns a model's state graph, reduced by its SYMMETRY if any, or an empty object if it is empty or too large. */

@@ -90,9 +90,11 @@ function failure(trace) {
         trace.notes.ending) : "",
       javaClass(),
       brokenGuards(guards),
+      enablingGuards(changedGuards),
+      remarks.map(text => element("p", {}, text)),
       outdated ? element("p", {}, element("strong", {class: "bad"}, outdated[1]), outdated[2]) : "",
       violationsOf(trace).map(text => element("p", {}, element("strong", {class: "bad"}, "Violated: "), text)),
-      definitions.map(text => definition(text, guards)),
+      definitions.map(text => definition(text, [...guards, ...changedGuards])),
       again ? command(again) : "",
       element("p", {}, linkTo(trace, 0, unproved ? "Show the states before and after this step"
         : `Play the trace from the start (${counted(trace.states.length - (tried ? 0 : 1), "step")})`)),

@@ -67,11 +67,11 @@ function namesBehind(summary, names) {
   return names.length ? element("details", {}, element("summary", {}, summary), names.join(", ")) : "";
 }
 
-/** Renders a TLA+ definition, and highlights the lines of violated guards. */
+/** Renders a TLA+ definition, and highlights the lines of the given guards. */
 function definition({module, line, text}, guards) {
-  const isFalse = at => guards.some(guard => guard.module === module && guard.line === at);
+  const isMarked = at => guards.some(guard => guard.module === module && guard.line === at);
   return element("pre", {}, text.split("\n").map((words, i) =>
-    element(isFalse(line + i) ? "mark" : "span", {class: "line"}, `${`${line + i}`.padStart(4)}  ${words}\n`)));
+    element(isMarked(line + i) ? "mark" : "span", {class: "line"}, `${`${line + i}`.padStart(4)}  ${words}\n`)));
 }
 
 function navigation(main) {

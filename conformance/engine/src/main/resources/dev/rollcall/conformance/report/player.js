@@ -185,13 +185,18 @@ function plainTable(headings, rows) {
     element("tbody", {}, rows.map(row => element("tr", {}, row.map(cell => element("td", {}, cell))))));
 }
 
-/** Renders the guards that were false when the implementation took the step. */
-function brokenGuards(guards) {
+function guardsWithValues(guards, heading, result) {
   return guards.map(({formula, module, line, values}) => element("p", {class: "guard"},
-    element("strong", {class: "bad"}, "Broken guard: ", element("code", {}, formula)),
-    ` is false in this state (${module}.tla, line ${line})`,
+    element("strong", {class: "bad"}, `${heading}: `, element("code", {}, formula)),
+    ` ${result} (${module}.tla, line ${line})`,
     Object.entries(values).map(([name, value]) => element("code", {class: "value"}, `${name} = ${value}`))));
 }
+
+/** Renders the guards that were false when the implementation took the step. */
+const brokenGuards = guards => guardsWithValues(guards, "Broken guard", "is false in this state");
+
+/** Renders the edited guards that allowed the last step of a counterexample. */
+const enablingGuards = guards => guardsWithValues(guards, "Changed guard", "is true before the last step");
 
 /**
  * Creates an empty trace player.
@@ -218,7 +223,7 @@ function createPlayer(label, onstep = () => {}) {
       steps[0] = evaluation === "confirmed" ? "All invariants hold" : "First state";
     }
     failed = findingOf(trace.notes) && !endingOf(trace.notes) ? steps.length - 1 : -1;
-    story.replaceChildren(told ?? "");
+    story.replaceChildren([told ?? [], trace.comment.remarks].flat().join(" "));
     slider.max = steps.length - 1;
     scroller.replaceChildren(timeline(states, steps, failed), element("div", {class: "now"}));
     go(Math.min(step ?? steps.length - 1, steps.length - 1));
@@ -249,7 +254,7 @@ function createPlayer(label, onstep = () => {}) {
     return [
       element("h4", {}, `${step} of ${steps.length - 1}: `, element("code", {}, steps[step])),
       step === failed ? element("p", {class: "bad"}, "\u2717 ", headline(trace)) : "",
-      ...(step === failed ? brokenGuards(trace.comment.guards) : []),
+      ...(step === failed ? [...brokenGuards(trace.comment.guards), ...enablingGuards(trace.comment.changedGuards)] : []),
       step === failed && trace.notes.details ? element("details", {}, element("summary", {}, "Details"),
         element("pre", {}, trace.notes.details)) : "",
       changes.length ? plainTable(["Changed", "Before", "After"],

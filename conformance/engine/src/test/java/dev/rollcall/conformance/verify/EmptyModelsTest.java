@@ -41,7 +41,7 @@ class EmptyModelsTest extends DoorVerification {
     Verdict verdict = accept();
     assertThat(verdict.problems()).isEmpty();
     verdict.write(temp.resolve("out/verdict.json"));
-    RunPage page = new RunPage(door.directory(), List.of());
+    RunPage page = new RunPage(door.directory(), List.of(), header -> List.of());
     assertThatNoException().isThrownBy(() -> page.addRun(temp.resolve("traces"), temp.resolve("out")));
   }
 }

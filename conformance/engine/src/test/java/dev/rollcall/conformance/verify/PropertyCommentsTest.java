@@ -26,7 +26,7 @@ class PropertyCommentsTest {
          "models": [{"name": "Small", "properties": ["MutualExclusion", "UsesAreLimited"]}],
          "proofs": [{"name": "Small", "properties": [{"name": "UsesNeverFall"}]}]}
         """);
-    RunPage page = new RunPage(door.directory(), List.of());
+    RunPage page = new RunPage(door.directory(), List.of(), header -> List.of());
     page.addRun(temp, temp);
     assertThat(page.write(temp.resolve("report.html"))).content().contains("""
         "comments":{"MutualExclusion":[{"text":"At most one client is inside.","place":"Door.tla, line 34"}],\

@@ -59,7 +59,8 @@ class SpecEditTest extends DoorVerification {
     door.replacing("Door.tla", LIMIT, LIMIT + " + 1");
     assertThat(answerBeforeAnyModel(name))
         .startsWith("The specification is wrong: configuration Small.cfg: UsesAreLimited is violated after 5 steps")
-        .contains("Door-Small.UsesAreLimited.itf.json");
+        .contains("Door-Small.UsesAreLimited.itf.json",
+            "Changed guard, true before step 5: uses[c] < MaxUses + 1 (Door.tla, line 20)\n");
   }
 
   @Test

@@ -337,7 +337,7 @@ class VerificationTest extends DoorVerification {
     keepOneSpecMutant();
     verify(new Implementation(Door.factory(Door.Flaw.NO_FREE), List.of(NO_HOLDER)))
         .write(temp.resolve("out/verdict.json"));
-    RunPage page = new RunPage(door.directory(), List.of());
+    RunPage page = new RunPage(door.directory(), List.of(), header -> List.of());
     page.addRun(temp.resolve("traces"), temp.resolve("out"));
     assertThat(page.brokenGuard()).isEqualTo("holder = {} (Door.tla, line 17)");
     assertThat(Files.readString(page.write(temp.resolve("out/report.html"))))

@@ -16,6 +16,7 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Options;
 import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.harness.ModelConstants;
 import dev.rollcall.tools.journal.JournalFiles;
 import dev.rollcall.tools.journal.JournalFiles.BadLineException;
 import dev.rollcall.tools.journal.JournalTrace;
@@ -197,7 +198,7 @@ final class ReportCommand implements Callable<Integer> {
   }
 
   static RunPage newPage(Workspace workspace) throws IOException {
-    return new RunPage(workspace.specDir(), TRACKS);
+    return new RunPage(workspace.specDir(), TRACKS, ModelConstants::describeSharedIds);
   }
 
   /** Writes the HTML report of the run in the output directory, and prints its path. */

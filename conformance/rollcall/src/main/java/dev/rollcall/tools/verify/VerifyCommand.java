@@ -1,5 +1,6 @@
 package dev.rollcall.tools.verify;
 
+import dev.rollcall.conformance.model.BadManifestException;
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.MergeConflicts;
 import dev.rollcall.conformance.model.ModelSet;
@@ -13,6 +14,7 @@ import dev.rollcall.conformance.report.Timelines;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.TlcMessages;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.verify.RunPage;
 import dev.rollcall.conformance.verify.SimulationStage;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.conformance.verify.Verification;
@@ -277,11 +279,12 @@ final class VerifyCommand implements Callable<Integer> {
     String models = set.models().toString();
     try {
       return subject.checks.run(stores);
-    } catch (BadSpecException | BadInputException | UnreplayableTraceException e) {
+    } catch (BadSpecException | BadManifestException | BadInputException | UnreplayableTraceException e) {
       Verdict unreadable = Verdict.unreadable(models, random.seed, e.getMessage()).withScope(subject.scope)
           .withMessages(subject.model.map(this::messagesOf).orElse(List.of()));
       new Summary(unreadable, System.out).printMessages();
       publish(unreadable, subject.model);
+      System.out.println("Report: " + RunPage.writeVerdict(workspace.outDir(), ReportCommand.page(workspace)));
       throw e;
     }
   }

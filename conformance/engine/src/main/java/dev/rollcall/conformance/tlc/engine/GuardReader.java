@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
+import dev.rollcall.conformance.tlc.Evaluator.TrueConjunct;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,7 +38,7 @@ import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
 import util.UniqueString;
 
-/** Finds an action's false conjuncts in a state, expanding definitions as needed. Not thread-safe. */
+/** Finds the guards that forbid or allow a step, expanding definitions as needed. Not thread-safe. */
 final class GuardReader {
   /** The depth limit for expanding definitions and connectives. It stops infinite recursion. */
   private static final int MAX_DEPTH = 12;
@@ -95,6 +96,39 @@ final class GuardReader {
     };
   }
 
+  /** @param disjuncts the parts of one action */
+  List<TrueConjunct> trueConjuncts(List<Action> disjuncts, TLCState from, TLCState to) {
+    return ofTaken(disjuncts.stream().map(part -> new Scoped(part.pred, part.con)).toList(), from, to);
+  }
+
+  /** Returns the guards of the first alternative that allows the step. */
+  private List<TrueConjunct> ofTaken(List<Scoped> alternatives, TLCState from, TLCState to) {
+    return alternatives.stream()
+        .filter(way -> TlcHooks.recorder()
+            .withoutOutput(() -> tool.isValid(new Action(way.formula, way.names), from, to)))
+        .findFirst().map(way -> trueGuards(way, from, to)).orElse(List.of());
+  }
+
+  private List<TrueConjunct> trueGuards(Scoped at, TLCState from, TLCState to) {
+    Scoped inner = unwrapped(at, from);
+    if (!(inner.formula instanceof OpApplNode use)) {
+      return List.of();
+    } else if (!(at.formula instanceof OpApplNode written && isConjunction(written))
+        && ActionSplitter.isStateLevel(use)) {
+      Location place = at.formula.getLocation();
+      return List.of(new TrueConjunct(source.of(at.formula), place.source(), place.beginLine(), compared(at, from)));
+    }
+    List<Scoped> args = Arrays.stream(use.getArgs()).map(arg -> new Scoped(arg, inner.names)).toList();
+    return switch (BuiltInOPs.getOpCode(use.getOperator().getName())) {
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
+          args.stream().flatMap(arg -> trueGuards(arg, from, to).stream()).toList();
+      case ToolGlobals.OPCODE_ite -> trueGuards(args.get(isFalse(args.get(0), from) ? 2 : 1), from, to);
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> ofTaken(args, from, to);
+      case ToolGlobals.OPCODE_be -> ofTaken(choices(use, inner.names, from), from, to);
+      default -> List.of();
+    };
+  }
+
   private List<FalseConjunct> ofExists(OpApplNode exists, Context names, TLCState state) {
     List<Scoped> choices = choices(exists, names, state);
     if (!choices.isEmpty() || !reportsEmptySets) {
@@ -127,12 +161,17 @@ final class GuardReader {
   }
 
   private FalseConjunct falseGuard(Scoped at, TLCState state) {
+    Location place = at.formula.getLocation();
+    return new FalseConjunct(source.of(at.formula), place.source(), place.beginLine(), compared(at, state),
+        variablesRead(at, state));
+  }
+
+  /** Returns the values that decide a guard: its variables and operands, or else its constants. */
+  private Map<String, Value> compared(Scoped guard, TLCState state) {
     Map<String, Value> values = new LinkedHashMap<>();
     Map<String, Value> constants = new LinkedHashMap<>();
-    addCompared(at, state, values, constants, MAX_DEPTH);
-    Location place = at.formula.getLocation();
-    return new FalseConjunct(source.of(at.formula), place.source(), place.beginLine(),
-        values.isEmpty() ? constants : values, variablesRead(at, state));
+    addCompared(guard, state, values, constants, MAX_DEPTH);
+    return values.isEmpty() ? constants : values;
   }
 
   /**

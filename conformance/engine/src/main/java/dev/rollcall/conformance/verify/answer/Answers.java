@@ -125,7 +125,8 @@ public final class Answers {
         ending = trace.get().header().notes().getOrDefault(Counterexamples.ENDING, "").indent(7).lines().toList();
       }
       int room = MAX_LINES - head.size() - Math.min(MIN_STEPS, body.size()) - 3;
-      tail.addAll(kind == Kind.DIVERGED ? divergence(trace.get(), atFault, Math.max(2, room)) : List.of());
+      tail.addAll(kind == Kind.DIVERGED ? divergence(trace.get(), atFault, Math.max(2, room))
+          : changedGuards(trace.get()));
       tail.add("Trace: " + cause.trace());
     } else {
       head.addAll(wrapped(verdict + text.get(0)));
@@ -193,9 +194,24 @@ public final class Answers {
         : notes.getOrDefault("divergence", otherwise);
   }
 
+  private static String extraRoundTrip(Trace trace) {
+    return "The implementation takes an extra round trip: "
+        + trace.header().notes().get("violations").split(": ", 2)[1];
+  }
+
+  private static boolean isUndeclaredRead(Trace trace) {
+    return ReplayResult.Kind.UNDECLARED_READ.name().equals(trace.header().notes().get("kind"));
+  }
+
+  /** Says why the last step of a counterexample was enabled, if an edit has changed that. It is never shortened. */
+  private List<String> changedGuards(Trace trace) {
+    return DivergenceCause.guardLines("Changed guard, true before step " + trace.steps(),
+        ChangedGuards.ofLastStep(trace, specDir, manifest, decisions)).stream().map(Answers::cut).toList();
+  }
+
   /** Names the properties that a diverging step violates, as the HTML report does, unless the headline names one. */
   private static List<String> consequences(Problem cause, Trace trace) {
-    if (cause.kind() != Kind.DIVERGED || isOnlyViolation(trace)) {
+    if (cause.kind() != Kind.DIVERGED || isOnlyViolation(trace) || isUndeclaredRead(trace)) {
       return List.of();
     }
     List<String> names = ViolatedProperty.in(List.of(cause.text())).stream().map(ViolatedProperty::name).toList();
@@ -268,9 +284,7 @@ public final class Answers {
   }
 
   private Optional<Manifest.Configured> entryOf(Trace trace) {
-    String name = trace.header().model();
-    return manifest.entry(name)
-        .or(() -> manifest.entries().filter(entry -> TraceRegression.traceName(entry).equals(name)).findFirst());
+    return TraceRegression.entryOf(trace, manifest);
   }
 
   private Optional<TlcRun> modelOf(Trace trace) {

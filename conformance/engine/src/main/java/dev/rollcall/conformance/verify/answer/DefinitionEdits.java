@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +63,37 @@ final class DefinitionEdits {
   boolean changesOnlyUnchanged(Change change) {
     return !change.isNew() && acceptedCode(change).map(DefinitionEdits::withoutUnchanged)
         .filter(withoutUnchanged(currentCode(change))::equals).isPresent();
+  }
+
+  /**
+   * Returns whether the formula that begins in a line of a module belongs to an edited definition, and is new there.
+   * The formula includes the following lines that are indented further. Without the accepted text, all are new.
+   *
+   * @param line 1-based
+   */
+  boolean hasNewFormulaAt(Change change, String module, int line) {
+    if (!change.module().endsWith(module + ".tla")) {
+      return false;
+    }
+    return ModuleFiles.definitions(change.module()).stream()
+        .filter(each -> each.name().equals(change.name()) && each.start() < line && line <= each.end())
+        .anyMatch(each -> {
+          List<String> formula = firstFormula(each.code().subList(line - 1, each.end()));
+          List<String> old = oldCode(change).orElse(List.of());
+          return IntStream.range(0, old.size())
+              .noneMatch(i -> firstFormula(old.subList(i, old.size())).equals(formula));
+        });
+  }
+
+  private static List<String> firstFormula(List<String> code) {
+    int indent = indentOf(code.getFirst());
+    Stream<String> further = code.stream().skip(1).filter(line -> !line.isBlank());
+    return Stream.concat(Stream.of(code.getFirst()), further.takeWhile(line -> indentOf(line) > indent))
+        .map(Bounds::oneLine).toList();
+  }
+
+  private static int indentOf(String line) {
+    return line.length() - line.stripLeading().length();
   }
 
   private static String withoutUnchanged(List<String> code) {

@@ -72,6 +72,12 @@ final class SuspectEdits {
     return ofEntry().and(change -> !innocent.contains(change.name()));
   }
 
+  /** Accepts the edits of the definitions that a formula uses, directly or not. */
+  Predicate<Change> ofFormula(String formula) {
+    Set<String> used = usedBy(namesIn(formula), Set.of());
+    return ofEntry().and(change -> used.contains(change.name()));
+  }
+
   /** Returns these names and all that their definitions use, directly or not, without entering {@code skipped}. */
   private Set<String> usedBy(Collection<String> names, Set<String> skipped) {
     Set<String> used = new HashSet<>();

@@ -205,6 +205,12 @@ public final class TraceRegression {
     return entry.module() + "-" + entry.cfg().replaceFirst("\\.cfg$", "").replaceAll("\\W+", "-");
   }
 
+  /** Returns the entry whose configuration a trace has. A trace names its entry, or has the {@link #traceName}. */
+  public static Optional<Manifest.Configured> entryOf(Trace trace, Manifest manifest) {
+    String name = trace.header().model();
+    return manifest.entry(name).or(() -> manifest.entries().filter(each -> traceName(each).equals(name)).findFirst());
+  }
+
   /** @param leavesBounds whether a constraint excludes the last state, or the step to it */
   private record Followed(List<TraceState> states, boolean leavesBounds) {}
 
