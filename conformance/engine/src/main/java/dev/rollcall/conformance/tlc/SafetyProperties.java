@@ -17,6 +17,6 @@ public interface SafetyProperties {
   /** Checks the invariants in the target of a step, and the action properties on the step. */
   Optional<String> violatedBy(StateHandle from, StateHandle to);
 
-  /** Returns the properties with a conjunct that none of these checks covers, such as a liveness condition. */
+  /** Returns the properties that have a liveness condition. These checks cover only their other conjuncts. */
   List<String> unchecked();
 }

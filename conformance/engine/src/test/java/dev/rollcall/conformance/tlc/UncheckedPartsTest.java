@@ -153,8 +153,8 @@ class UncheckedPartsTest {
   @ValueSource(strings = {"x", "<<x>>", "some"})
   void a_subscript_that_lacks_a_variable_is_refused_in_every_run(String subscript) throws IOException {
     TlcRun run = withSubscript(subscript);
-    assertRefused(run, "M.cfg", 1, "in Both, the subscript", "lacks the variable z");
-    assertRefused(run.withoutProperties(), "M.cfg", 1, "lacks the variable z");
+    assertRefused(run, "M.cfg", 1, "in Both, the subscript", "includes the variable z");
+    assertRefused(run.withoutProperties(), "M.cfg", 1, "includes the variable z");
   }
 
   @ParameterizedTest

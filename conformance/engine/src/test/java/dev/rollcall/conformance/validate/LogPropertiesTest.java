@@ -37,6 +37,12 @@ class LogPropertiesTest {
       EachNotTwo == \\A n \\in {2} : [](x # n)
       NotFromOne == [][x # 1]_x
       EachNotFromOne == \\A n \\in {1} : [][x # n]_x
+      LetNotTwo == LET k == 2 IN [](x # k)
+      LetNotFromOne == LET P == NotFromOne IN P /\\ <>(x = 99)
+      NeverTwo == ~<>(x = 2)
+      Conditional == People # {} => NotFromOne
+      StaysHigh == [](x = 2 => [](x >= 2))
+      Divides == 4 \\div (1 - x) # 99
       Refined == x \\in {0, 10} /\\ NotFromOne /\\ <>(x = 99)
       StartsLow == x = 0 /\\ [][TRUE]_x
       Negative == x < 0
@@ -73,7 +79,7 @@ class LogPropertiesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"INVARIANT NotTwo", "PROPERTY AlwaysNotTwo", "PROPERTY EachNotTwo", "PROPERTY NotFromOne",
-      "PROPERTY EachNotFromOne", "PROPERTY Refined"})
+      "PROPERTY EachNotFromOne", "PROPERTY Refined", "PROPERTY LetNotTwo", "PROPERTY LetNotFromOne"})
   void a_logged_step_that_violates_a_property_is_rejected_with_its_name(String property) throws IOException {
     Validation found = validate(property, Set.of(), "Up 1", "Up");
     assertThat(found.events()).isOne();
@@ -103,6 +109,7 @@ class LogPropertiesTest {
     Validation found = validate("INVARIANT NotTwo", Set.of(), "Init 0", "Leap", "Up", "At 3");
     assertThat(found.rejection().orElseThrow().event().index()).isEqualTo(4);
     assertViolated(found, "NotTwo", "by event 2");
+    assertThat(found.rejection().orElseThrow().mismatch()).contains("Event 4 rules out");
   }
 
   @Test
@@ -138,6 +145,19 @@ class LogPropertiesTest {
     assertThat(validate(properties, Set.of(), "Up").rejection()).isEmpty();
     assertThat(TraceValidator.load(model(properties), Set.of(), TraceValidator::uncheckedLiveness))
         .containsExactly("Arrives", "Refined");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"NeverTwo", "Conditional", "StaysHigh"})
+  void a_safety_property_of_another_form_is_refused_and_not_listed_as_liveness(String name) {
+    assertThatThrownBy(() -> validate("PROPERTY " + name, Set.of(), "Up")).isInstanceOf(SpecErrorException.class)
+        .hasMessageContaining("this part of " + name + " forbids states or steps");
+  }
+
+  @Test
+  void an_error_in_a_property_names_it() {
+    assertThatThrownBy(() -> validate("INVARIANT Divides", Set.of(), "Up 1")).isInstanceOf(SpecErrorException.class)
+        .hasMessageStartingWith("cannot evaluate Divides: ");
   }
 
   @Test

@@ -46,6 +46,10 @@ final class SafetyEvaluator implements SafetyProperties {
       invariants.add(new Conjunct(property, always));
     } else if (QuantifiedSteps.isStep(conjunct.pred)) {
       steps.add(new Conjunct(property, always));
+    } else if (new TemporalForms(tool).safetyParts(conjunct).findAny().isPresent()) {
+      throw UncheckedParts.at(conjunct.pred, "this part of " + property + " forbids states or steps, but in a form "
+          + "that cannot be checked on a log. Write it as a conjunct []P or [][A]_v, or validate with a configuration "
+          + "without " + property);
     } else {
       unchecked.add(property);
     }
@@ -81,7 +85,16 @@ final class SafetyEvaluator implements SafetyProperties {
   }
 
   private static Optional<String> firstFalse(List<Conjunct> conjuncts, Predicate<Action> holds) {
-    return conjuncts.stream().filter(each -> !SpecEvaluator.evaluated(() -> holds.test(each.formula)))
-        .map(Conjunct::property).findFirst();
+    for (Conjunct conjunct : conjuncts) {
+      try {
+        if (!holds.test(conjunct.formula)) {
+          return Optional.of(conjunct.property);
+        }
+      } catch (RuntimeException | StackOverflowError e) {
+        throw UncheckedParts.at(conjunct.formula.pred,
+            "cannot evaluate " + conjunct.property + ": " + SpecErrors.message(e));
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -44,7 +44,8 @@ record TemporalForms(FastTool tool) {
     return Arrays.stream(spec.getTemporals()).flatMap(this::safetyParts).findFirst();
   }
 
-  private Stream<SemanticNode> safetyParts(Action given) {
+  /** Returns the parts of a temporal formula that forbid states or steps. A liveness condition has none. */
+  Stream<SemanticNode> safetyParts(Action given) {
     Action formula = unwrapped(given);
     String operator = operator(formula);
     List<Action> operands = operands(formula);
