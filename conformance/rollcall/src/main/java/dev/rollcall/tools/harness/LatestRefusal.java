@@ -4,10 +4,8 @@ import dev.rollcall.Refusal;
 import dev.rollcall.protocol.Attempt;
 import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.GuardedAction;
-import dev.rollcall.protocol.ProtocolAction;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Finds the guard that refused the latest step. An action returns only a refusal code, which identifies the guard
@@ -21,13 +19,13 @@ public final class LatestRefusal {
   private String falseGuard;
 
   /** Returns a copy of the action whose guards with a shared code report here when they are false. */
-  public ProtocolAction observing(ProtocolAction original) {
-    List<Guard<? super Attempt>> guards = original.guards().stream().<Guard<? super Attempt>>map(
+  public <A extends Attempt, T extends GuardedAction<A>> T observing(T original) {
+    List<Guard<? super A>> guards = original.guards().stream().<Guard<? super A>>map(
         guard -> guardsWith(guard.refusal(), original).size() > 1 ? observed(guard) : guard).toList();
     return GuardedAction.withGuards(original, guards);
   }
 
-  private Guard<Attempt> observed(Guard<? super Attempt> guard) {
+  private <A extends Attempt> Guard<A> observed(Guard<A> guard) {
     return new Guard<>(guard.name(), guard.refusal(), attempt -> {
       boolean holds = guard.test().test(attempt);
       falseGuard = holds ? null : guard.name();
@@ -48,9 +46,8 @@ public final class LatestRefusal {
   /** Returns the guard under the name of its mutant, such as {@code TakeOver.silent}. */
   public Optional<String> guard() {
     List<String> guards = action == null ? List.of() : guardsWith(reason, action);
-    return guards.isEmpty() ? Optional.empty()
-        : Optional.of((falseGuard != null && guards.contains(falseGuard) ? List.of(falseGuard) : guards).stream()
-            .map(name -> action.name() + "." + name).collect(Collectors.joining(" or ")));
+    return guards.stream().filter(name -> guards.size() == 1 || name.equals(falseGuard)).findFirst()
+        .map(name -> action.name() + "." + name);
   }
 
   private static List<String> guardsWith(Refusal code, GuardedAction<?> action) {

@@ -96,7 +96,7 @@ final class MigrationSystem extends MembershipSystem {
     this.stored = new RecentCache<>(contents -> StoredActors.read(cluster(), keys(), constants));
     this.projection = new ActorProjection(cluster(), constants, hosts);
     this.moves = new Parameter<>("moves", "batches", constants.batches(cluster().nodes()));
-    actions.all().forEach(this::declare);
+    actions.all().forEach(action -> declare(driver.latestRefusal().observing(action)));
     constraint("ActorBounds", this::areActorsBounded);
     constraint("ForgottenFirst", this::isForgottenFirst);
   }

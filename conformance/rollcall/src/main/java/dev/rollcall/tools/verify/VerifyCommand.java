@@ -6,6 +6,7 @@ import dev.rollcall.conformance.model.MergeConflicts;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.report.Checkout;
 import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.MessageRow;
 import dev.rollcall.conformance.report.ReportPage;
@@ -280,7 +281,9 @@ final class VerifyCommand implements Callable<Integer> {
     try {
       return subject.checks.run(stores);
     } catch (BadSpecException | BadManifestException | BadInputException | UnreplayableTraceException e) {
+      Checkout checkout = Checkout.of(subject.model.map(TlcRun::specDir).orElseGet(workspace::specDir));
       Verdict unreadable = Verdict.unreadable(models, random.seed, e.getMessage()).withScope(subject.scope)
+          .with(checkout, Verdict.Answer.NONE)
           .withMessages(subject.model.map(this::messagesOf).orElse(List.of()));
       new Summary(unreadable, System.out).printMessages();
       publish(unreadable, subject.model);

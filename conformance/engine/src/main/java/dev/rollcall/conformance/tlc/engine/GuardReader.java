@@ -103,10 +103,8 @@ final class GuardReader {
 
   /** Returns the guards of the first alternative that allows the step. */
   private List<TrueConjunct> ofTaken(List<Scoped> alternatives, TLCState from, TLCState to) {
-    return alternatives.stream()
-        .filter(way -> TlcHooks.recorder()
-            .withoutOutput(() -> tool.isValid(new Action(way.formula, way.names), from, to)))
-        .findFirst().map(way -> trueGuards(way, from, to)).orElse(List.of());
+    return alternatives.stream().filter(way -> allows(way, from, to)).findFirst()
+        .map(way -> trueGuards(way, from, to)).orElse(List.of());
   }
 
   private List<TrueConjunct> trueGuards(Scoped at, TLCState from, TLCState to) {
@@ -115,18 +113,39 @@ final class GuardReader {
       return List.of();
     } else if (!(at.formula instanceof OpApplNode written && isConjunction(written))
         && ActionSplitter.isStateLevel(use)) {
-      Location place = at.formula.getLocation();
-      return List.of(new TrueConjunct(source.of(at.formula), place.source(), place.beginLine(), compared(at, from)));
+      return List.of(trueGuard(source.of(at.formula), at, from));
     }
     List<Scoped> args = Arrays.stream(use.getArgs()).map(arg -> new Scoped(arg, inner.names)).toList();
     return switch (BuiltInOPs.getOpCode(use.getOperator().getName())) {
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
           args.stream().flatMap(arg -> trueGuards(arg, from, to).stream()).toList();
-      case ToolGlobals.OPCODE_ite -> trueGuards(args.get(isFalse(args.get(0), from) ? 2 : 1), from, to);
+      case ToolGlobals.OPCODE_ite -> ofBranch(args, from, to);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> ofTaken(args, from, to);
       case ToolGlobals.OPCODE_be -> ofTaken(choices(use, inner.names, from), from, to);
       default -> List.of();
     };
+  }
+
+  /** @param parts the condition and the two branches of an IF */
+  private List<TrueConjunct> ofBranch(List<Scoped> parts, TLCState from, TLCState to) {
+    Scoped condition = parts.get(0);
+    boolean isThen = allows(condition, from, to);
+    List<TrueConjunct> guards = new ArrayList<>();
+    if (ActionSplitter.isStateLevel(condition.formula)) {
+      String text = source.of(condition.formula);
+      guards.add(trueGuard(isThen ? text : "~(" + text + ")", condition, from));
+    }
+    guards.addAll(trueGuards(parts.get(isThen ? 1 : 2), from, to));
+    return guards;
+  }
+
+  private boolean allows(Scoped formula, TLCState from, TLCState to) {
+    return TlcHooks.recorder().withoutOutput(() -> tool.isValid(new Action(formula.formula, formula.names), from, to));
+  }
+
+  private TrueConjunct trueGuard(String text, Scoped at, TLCState state) {
+    Location place = at.formula.getLocation();
+    return new TrueConjunct(text, place.source(), place.beginLine(), place.beginColumn(), compared(at, state));
   }
 
   private List<FalseConjunct> ofExists(OpApplNode exists, Context names, TLCState state) {

@@ -40,6 +40,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Summarizes a run's problems by describing their root cause, briefly enough to fit on a screen. Not thread-safe. */
 public final class Answers {
@@ -203,10 +204,11 @@ public final class Answers {
     return ReplayResult.Kind.UNDECLARED_READ.name().equals(trace.header().notes().get("kind"));
   }
 
-  /** Says why the last step of a counterexample was enabled, if an edit has changed that. It is never shortened. */
+  /** Says why the last step of a counterexample was enabled, if an edit has changed that. */
   private List<String> changedGuards(Trace trace) {
     return DivergenceCause.guardLines("Changed guard, true before step " + trace.steps(),
-        ChangedGuards.ofLastStep(trace, specDir, manifest, decisions)).stream().map(Answers::cut).toList();
+        ChangedGuards.ofLastStep(trace, specDir, manifest, decisions)).stream()
+        .flatMap(line -> line.startsWith(INDENT) ? Stream.of(cut(line)) : wrapped(line).stream()).toList();
   }
 
   /** Names the properties that a diverging step violates, as the HTML report does, unless the headline names one. */

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Finds the edited guards that allow the last step of a counterexample. A guard counts as edited if its text is new, or
@@ -34,9 +33,9 @@ public final class ChangedGuards {
     }
     SuspectEdits suspects = new SuspectEdits(specDir, manifest, entry.get());
     DefinitionEdits edits = new DefinitionEdits(specDir);
-    return DivergenceCause.guardsOfLastStep(trace, entry.get().runIn(specDir)).stream().filter(guard -> {
-      Predicate<Change> isOwnEdit = change -> edits.hasNewFormulaAt(change, guard.module(), guard.line());
-      return changes.stream().anyMatch(suspects.ofFormula(guard.formula()).or(isOwnEdit));
-    }).toList();
+    return DivergenceCause.guardsOfLastStep(trace, entry.get().runIn(specDir)).stream()
+        .filter(guard -> changes.stream()
+            .anyMatch(suspects.ofFormula(guard.formula()).or(change -> edits.hasEdited(change, guard))))
+        .toList();
   }
 }

@@ -9,6 +9,7 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.report.Git;
+import dev.rollcall.conformance.tlc.Evaluator.TrueConjunct;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,34 +67,28 @@ final class DefinitionEdits {
   }
 
   /**
-   * Returns whether the formula that begins in a line of a module belongs to an edited definition, and is new there.
-   * The formula includes the following lines that are indented further. Without the accepted text, all are new.
-   *
-   * @param line 1-based
+   * Returns whether a guard lies in an edited definition, in lines that the accepted text lacks. Without the accepted
+   * text, that holds for all guards of the definition.
    */
-  boolean hasNewFormulaAt(Change change, String module, int line) {
-    if (!change.module().endsWith(module + ".tla")) {
+  boolean hasEdited(Change change, TrueConjunct guard) {
+    if (!change.module().endsWith(guard.module() + ".tla")) {
       return false;
     }
     return ModuleFiles.definitions(change.module()).stream()
-        .filter(each -> each.name().equals(change.name()) && each.start() < line && line <= each.end())
+        .filter(each -> each.name().equals(change.name()) && each.start() < guard.line() && guard.line() <= each.end())
         .anyMatch(each -> {
-          List<String> formula = firstFormula(each.code().subList(line - 1, each.end()));
+          List<String> now = linesOf(guard, each.code().subList(guard.line() - 1, each.end()));
           List<String> old = oldCode(change).orElse(List.of());
-          return IntStream.range(0, old.size())
-              .noneMatch(i -> firstFormula(old.subList(i, old.size())).equals(formula));
+          return IntStream.range(0, old.size()).noneMatch(i -> linesOf(guard, old.subList(i, old.size())).equals(now));
         });
   }
 
-  private static List<String> firstFormula(List<String> code) {
-    int indent = indentOf(code.getFirst());
+  /** Returns the first line of the code, and those that continue it: they begin in the guard's column or later. */
+  private static List<String> linesOf(TrueConjunct guard, List<String> code) {
+    String indent = " ".repeat(guard.column() - 1);
     Stream<String> further = code.stream().skip(1).filter(line -> !line.isBlank());
-    return Stream.concat(Stream.of(code.getFirst()), further.takeWhile(line -> indentOf(line) > indent))
+    return Stream.concat(Stream.of(code.getFirst()), further.takeWhile(line -> line.startsWith(indent)))
         .map(Bounds::oneLine).toList();
-  }
-
-  private static int indentOf(String line) {
-    return line.length() - line.stripLeading().length();
   }
 
   private static String withoutUnchanged(List<String> code) {

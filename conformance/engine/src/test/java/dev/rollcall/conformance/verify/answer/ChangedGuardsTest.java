@@ -21,6 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ChangedGuardsTest {
   private static final String FREE = "  /\\ holder = {}\n  /\\ uses[c] <";
+  private static final String BRANCHES = """
+        /\\ IF uses[c] < 9
+           THEN /\\ c \\notin holder
+                /\\ holder' = holder \\cup {c}
+                /\\ IsFree
+           ELSE holder' = holder \\cup {c}\
+      """;
 
   @TempDir
   private Path root;
@@ -78,6 +85,20 @@ class ChangedGuardsTest {
              \\/ /\\ uses[c] = 1
                 /\\ holder' = Clients
         """)).containsExactly("Guard: uses[c] = 1 (Door.tla, line 27)", "    uses[c] = 1");
+  }
+
+  @Test
+  void the_first_guard_of_a_branch_does_not_count_as_edited_with_the_next() throws Exception {
+    acceptInGit(BRANCHES);
+    assertThat(changedGuards("/\\ IsFree", "/\\ holder # Clients")).filteredOn(line -> line.startsWith("Guard"))
+        .containsExactly("Guard: holder # Clients (Door.tla, line 21)");
+  }
+
+  @Test
+  void an_edited_condition_is_shown_as_the_branch_needs_it() throws Exception {
+    acceptInGit(BRANCHES);
+    assertThat(changedGuards("IF uses[c] < 9", "IF uses[c] > 0"))
+        .containsExactly("Guard: ~(uses[c] > 0) (Door.tla, line 18)", "    uses[c] = 0");
   }
 
   @Test
