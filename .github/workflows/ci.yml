@@ -20,7 +20,7 @@ env:
 jobs:
   check:
     name: ${{ matrix.step }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: ${{ matrix.minutes }}
     strategy:
       fail-fast: false
@@ -73,7 +73,7 @@ jobs:
 
   foundationdb:
     name: ${{ matrix.step }} on FoundationDB
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false

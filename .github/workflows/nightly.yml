@@ -18,7 +18,7 @@ env:
 jobs:
   full:
     name: ${{ matrix.step }}, for the full set
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: ${{ matrix.minutes }}
     strategy:
       fail-fast: false
@@ -66,7 +66,7 @@ jobs:
 
   seeded:
     name: ${{ matrix.step }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
@@ -113,7 +113,7 @@ jobs:
 
   newer-tlc:
     name: With the official TLC ${{ matrix.release }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 80
     strategy:
       fail-fast: false
