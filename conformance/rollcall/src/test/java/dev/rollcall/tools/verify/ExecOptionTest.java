@@ -156,7 +156,7 @@ class ExecOptionTest {
     assertThat(run("replay", "none", traces).exit()).isZero();
     CommandRun run = run("replay", "unguarded", traces);
     assertThat(run.exit()).isEqualTo(1);
-    assertThat(run.out()).contains("Broken guard: count[n] < Max");
+    assertThat(run.out()).contains("Broken guard: count[n] < Max", "list the action under \"environment\"");
     assertThat(paste(run, "replay").exit()).isEqualTo(1);
   }
 
