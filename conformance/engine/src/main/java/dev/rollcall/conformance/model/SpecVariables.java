@@ -59,7 +59,8 @@ public final class SpecVariables {
   /** Describes why a spec cannot be loaded, or each place where its initial state or an action omits a variable. */
   public static Stream<String> omissions(TlcRun run) {
     try {
-      return new SpecVariables().omissions(Tlc.read(run.withoutProperties()));
+      // A new variable is usually missing from the subscript too, and that refusal would hide this list.
+      return new SpecVariables().omissions(Tlc.read(run.withoutProperties().withoutRefusals()));
     } catch (SpecErrorException e) {
       return Stream.of(ModelCheck.describe(e.error())
           .replaceFirst("(?s)Parsing or .*?Substitution missing for symbol (\\w+).*", "the INSTANCE does not set $1"));

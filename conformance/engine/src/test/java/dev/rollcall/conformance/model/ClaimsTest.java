@@ -72,8 +72,10 @@ class ClaimsTest {
 
   private Meaning meaning(UnaryOperator<String> edit) throws IOException {
     Files.writeString(directory.resolve("Pool.tla"), edit.apply(POOL));
-    return Tlc.evaluate(TlcRun.of(Files.writeString(directory.resolve("M.tla"), edit.apply(MODULE)),
-        Files.writeString(directory.resolve("M.cfg"), edit.apply(CONFIG))), Evaluator::meaning);
+    TlcRun run = TlcRun.of(Files.writeString(directory.resolve("M.tla"), edit.apply(MODULE)),
+        Files.writeString(directory.resolve("M.cfg"), edit.apply(CONFIG)));
+    // Some edits add a variable, and leave the subscript of Spec as it is.
+    return Tlc.evaluate(run.withoutRefusals(), Evaluator::meaning);
   }
 
   private Claims claims(UnaryOperator<String> edit) throws IOException {

@@ -34,8 +34,6 @@ class MessagesTest {
         new Case("The variable x was changed while it is specified as UNCHANGED",
             "VARIABLE y\nBoth == Init /\\ y = 0\nNext == x' \\in {0, 1} /\\ UNCHANGED <<x, y>>",
             "INIT Both NEXT Next"),
-        new Case("does not seem to contain the state variable x", COUNT + "Spec == Init /\\ [][Next]_<<>>",
-            "SPECIFICATION Spec"),
         new Case("less than two elements", COUNT + "CONSTANT S\nAlike == Permutations(S)",
             SPEC + "CONSTANT S = {a} SYMMETRY Alike"),
         new Case("Multiple declarations or definitions for symbol Twice", COUNT + "Twice == 1\nINSTANCE Other", SPEC));

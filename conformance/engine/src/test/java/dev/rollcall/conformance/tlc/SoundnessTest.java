@@ -54,7 +54,7 @@ class SoundnessTest {
 
   @Test
   void an_escaped_quote_in_the_configuration_does_not_hide_the_deadlock_check() throws IOException {
-    TlcRun run = with(Specs.counter("Deadlock"), "CONSTANT Quote = \"\\\"\"", "CHECK_DEADLOCK TRUE \\* \"");
+    TlcRun run = with(Specs.counter("Deadlock"), "CONSTANT SmallLog = \"\\\"\"", "CHECK_DEADLOCK TRUE \\* \"");
     assertThat(Specs.violated(Tlc.check(run)).kind()).isEqualTo(Kind.DEADLOCK);
   }
 }
