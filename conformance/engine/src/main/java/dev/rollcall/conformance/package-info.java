@@ -20,9 +20,9 @@
  *   <li>{@link dev.rollcall.conformance.replay}: ActionCoverage, ActionInstance, Difference, DivergenceReport,
  *       PrefixShrinker.Failure, ReplayResult, Replayer, StepCheck.Mismatch, StepRequest, StepResult,
  *       SystemUnderTest, UnreplayableTraceException
- *   <li>{@link dev.rollcall.conformance.tlc}: ActionLabel, CheckResult, ConfigFile, Evaluator.FalseConjunct,
- *       Expression.Place, Outcome, ProgressListener, RunStats, SpecInfo, StateHandle, TlcMessage, TlcRun, Transition,
- *       TransitionListener
+ *   <li>{@link dev.rollcall.conformance.tlc}: ActionLabel, CheckResult, ConfigFile, Evaluator.Conjunct,
+ *       Evaluator.FalseConjunct, Expression.Place, Outcome, ProgressListener, RunStats, SpecInfo, StateHandle,
+ *       TlcMessage, TlcRun, Transition, TransitionListener
  *   <li>{@link dev.rollcall.conformance.trace}: ItfLimits, ItfOptions, Nondeterminism, Trace, TraceHeader,
  *       TraceSource, TraceState, TraceStream, Value, VariableMap
  *   <li>{@link dev.rollcall.conformance.validate}: Rejection, TraceValidator, Validation

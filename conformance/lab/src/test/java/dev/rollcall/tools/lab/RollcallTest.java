@@ -133,8 +133,16 @@ class RollcallTest {
   @Test
   void an_aborted_verification_overwrites_the_verdict_file_of_the_previous_run_with_not_verified() throws IOException {
     Path verdict = Files.writeString(temp.resolve("verdict.json"), "{\"verified\" : true}");
-    assertThat(execute("verify", "--spec", temp.resolve("nowhere").toString(), "--out", temp.toString())).isEqualTo(2);
+    assertThat(execute("verify", "--spec", "../../tla", "--store", "fdb", "--cluster-file",
+        temp.resolve("nowhere").toString(), "--out", temp.toString())).isEqualTo(2);
     assertThat(verdict).content().contains("\"verified\" : false", "the verification has not ended");
+  }
+
+  @Test
+  void a_missing_manifest_is_named_in_the_verdict_and_the_report() {
+    assertThat(execute("verify", "--spec", temp.resolve("nowhere").toString(), "--out", temp.toString())).isEqualTo(2);
+    assertThat(temp.resolve("verdict.json")).content().contains("\"verified\" : false", "models.json");
+    assertThat(temp.resolve("report.html")).content().contains("nowhere");
   }
 
   @Test
