@@ -254,7 +254,8 @@ function createPlayer(label, onstep = () => {}) {
     return [
       element("h4", {}, `${step} of ${steps.length - 1}: `, element("code", {}, steps[step])),
       step === failed ? element("p", {class: "bad"}, "\u2717 ", headline(trace)) : "",
-      ...(step === failed ? [...brokenGuards(trace.comment.guards), ...enablingGuards(trace.comment.changedGuards)] : []),
+      ...(step === failed ? brokenGuards(trace.comment.guards) : []),
+      ...(step === failed ? enablingGuards(trace.comment.changedGuards) : []),
       step === failed && trace.notes.details ? element("details", {}, element("summary", {}, "Details"),
         element("pre", {}, trace.notes.details)) : "",
       changes.length ? plainTable(["Changed", "Before", "After"],

@@ -38,8 +38,8 @@ import picocli.CommandLine.Parameters;
             + "diff.html in the output directory shows these steps.",
         "",
         "It also lists changed properties, assumptions and bounds. A model that gains or loses a fairness condition "
-            + "counts as not compared, because its steps do not show the effect. The earlier version uses its own configuration and --library if it has them, and "
-            + "otherwise the current ones."},
+            + "counts as not compared, because its steps do not show the effect. The earlier version uses its own "
+            + "configuration and --library if it has them, and otherwise the current ones."},
     footer = {
         "", "Exit codes: 0 the behaviour is the same; 1 it differs, a changed action is never taken, or a model "
             + "cannot be compared; 2 bad usage or input.",

@@ -18,19 +18,19 @@ import tlc2.tool.impl.FastTool;
  */
 final class SafetyEvaluator implements SafetyProperties {
   private final FastTool tool;
-  private final List<Conjunct> initial = new ArrayList<>();
-  private final List<Conjunct> invariants = new ArrayList<>();
-  private final List<Conjunct> steps = new ArrayList<>();
+  private final List<PropertyPart> initial = new ArrayList<>();
+  private final List<PropertyPart> invariants = new ArrayList<>();
+  private final List<PropertyPart> steps = new ArrayList<>();
   private final Set<String> unchecked = new LinkedHashSet<>();
 
-  private record Conjunct(String property, Action formula) {}
+  private record PropertyPart(String property, Action formula) {}
 
   SafetyEvaluator(LoadedSpec loaded) {
     this.tool = loaded.tool();
     String[] names = tool.getInvNames();
     for (int i = 0; i < names.length; i++) {
       if (loaded.invariants().contains(names[i])) {
-        invariants.add(new Conjunct(names[i], tool.getInvariants()[i]));
+        invariants.add(new PropertyPart(names[i], tool.getInvariants()[i]));
       }
     }
     for (String name : loaded.properties()) {
@@ -41,11 +41,11 @@ final class SafetyEvaluator implements SafetyProperties {
   private void add(String property, Action conjunct) {
     Action always = new Action(QuantifiedSteps.always(conjunct), conjunct.con);
     if (isStatePredicate(conjunct)) {
-      initial.add(new Conjunct(property, conjunct));
+      initial.add(new PropertyPart(property, conjunct));
     } else if (isStatePredicate(always)) {
-      invariants.add(new Conjunct(property, always));
+      invariants.add(new PropertyPart(property, always));
     } else if (QuantifiedSteps.isStep(conjunct.pred)) {
-      steps.add(new Conjunct(property, always));
+      steps.add(new PropertyPart(property, always));
     } else if (new TemporalForms(tool).safetyParts(conjunct).findAny().isPresent()) {
       throw UncheckedParts.at(conjunct.pred, "this part of " + property + " forbids states or steps, but in a form "
           + "that cannot be checked on a log. Write it as a conjunct []P or [][A]_v, or validate with a configuration "
@@ -84,8 +84,8 @@ final class SafetyEvaluator implements SafetyProperties {
     return tool.isValid(formula, SpecEvaluator.stateOf(state));
   }
 
-  private static Optional<String> firstFalse(List<Conjunct> conjuncts, Predicate<Action> holds) {
-    for (Conjunct conjunct : conjuncts) {
+  private static Optional<String> firstFalse(List<PropertyPart> conjuncts, Predicate<Action> holds) {
+    for (PropertyPart conjunct : conjuncts) {
       try {
         if (!holds.test(conjunct.formula)) {
           return Optional.of(conjunct.property);
