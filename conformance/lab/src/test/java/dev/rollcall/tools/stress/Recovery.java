@@ -70,8 +70,8 @@ final class Recovery {
   }
 
   /**
-   * Does what an operator would: closes duplicates, starts enough processes, and rejoins those that are out. A member
-   * may drop out even now, on discovering that another process, since closed, took over its node id.
+   * Does what an operator would: closes duplicates, starts enough processes and a host, and rejoins those that are out.
+   * A member may drop out even now, on discovering that another process, since closed, took over its node id.
    */
   private void repair() {
     for (StressMember process : cluster.running()) {
@@ -85,6 +85,17 @@ final class Recovery {
     while (cluster.running().size() < Math.min(StressCluster.MAX_VOTES, cluster.shape().nodeCount())) {
       cluster.start(cluster.stoppedNodes().get(0));
     }
+    if (cluster.running().stream().noneMatch(StressMember::hostsActors)) {
+      startHost();
+    }
+  }
+
+  /** Starts a process, in place of another if all nodes run. After the faults, every new process has a factory. */
+  private void startHost() {
+    if (cluster.stoppedNodes().isEmpty()) {
+      cluster.running().getFirst().close();
+    }
+    cluster.start(cluster.stoppedNodes().getFirst());
   }
 
   private Stream<String> membersOutsideView() {

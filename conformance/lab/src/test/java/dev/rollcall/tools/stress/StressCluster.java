@@ -110,8 +110,9 @@ final class StressCluster implements AutoCloseable {
     return shape.nodes().stream().filter(node -> processesOf(node) == 0).toList();
   }
 
-  synchronized void start(NodeId node) {
-    StressMember process = new StressMember(this, node, processes.size() + 1);
+  /** @param defaults the options that the process leaves at their defaults, besides those that it draws */
+  synchronized void start(NodeId node, Default... defaults) {
+    StressMember process = new StressMember(this, node, processes.size() + 1, List.of(defaults));
     process.begin();
     processes.add(process);
   }

@@ -111,6 +111,22 @@ class StressControlTest {
     assertThat(violations()).containsKey(Guarantee.RECOVERY);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  @Tag("realtime")
+  void a_cluster_recovers_although_none_of_its_survivors_is_a_host(int survivors) throws Exception {
+    StressMember host = start(3, TestMembers.MEDIUM_LEASE.leaseDuration());
+    host.call(Method.ACTIVATE, Name.actor("actor1")).future().get(1, MINUTES);
+    cluster.running().forEach(StressMember::close);
+    cluster.shape().nodes().subList(0, survivors).forEach(node -> cluster.start(node, Default.ACTOR_FACTORY));
+
+    new Recovery(cluster, AwaitilityDefaults.TIMEOUT).awaitRest();
+
+    assertThat(violations()).isEmpty();
+    await("the actor runs again")
+        .until(() -> cluster.running().stream().anyMatch(process -> !process.api().actors().running().isEmpty()));
+  }
+
   @Test
   void a_thread_that_outlives_its_member_is_detected() {
     StressMember process = start(1, LEASE);

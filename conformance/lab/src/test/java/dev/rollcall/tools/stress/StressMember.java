@@ -57,13 +57,14 @@ final class StressMember {
   private record Pending(String call, CompletableFuture<?> future) {}
 
   /** @param number unique within the cluster */
-  StressMember(StressCluster cluster, NodeId node, int number) {
+  StressMember(StressCluster cluster, NodeId node, int number, List<Default> givenDefaults) {
     this.cluster = cluster;
     this.chaos = cluster.chaos();
     this.node = node;
     this.number = number;
     this.link = new HookedLink(cluster.newLink());
     this.code = new HostileCode(chaos, this::log);
+    defaults.addAll(givenDefaults);
     drawDefaults();
     ActorStyle style = chaos.pick(List.of(ActorStyle.values()));
     HostileCallbacks callbacks = new HostileCallbacks(cluster, this, style);
@@ -122,7 +123,7 @@ final class StressMember {
     fastest.run(1 + StressCluster.MAX_DRIFT, 1);
     application.attach(new Host(member.actors(), member::election, fastest, () -> member.leaseLeft().toNanos(),
         cluster.shape().drainTimeout()));
-    if (!overrides(Default.ACTOR_FACTORY)) {
+    if (!hostsActors()) {
       application.hostsNoActors();
     }
     application.strategyMayThrow(HostileCode::isFailureOfStrategy);
@@ -185,7 +186,7 @@ final class StressMember {
 
   /** A process without a factory only locates an actor that it should activate, because it could not run it. */
   Application.Request call(Method wanted, Name name) {
-    Method method = wanted == Method.ACTIVATE && !overrides(Default.ACTOR_FACTORY) ? Method.LOCATE : wanted;
+    Method method = wanted == Method.ACTIVATE && !hostsActors() ? Method.LOCATE : wanted;
     Application.Request request = application.call(method, name, chaos.pick(cluster.shape().nodes()));
     request.future().thenRun(() -> chaos.count(method));
     request.future().thenRun(() -> mayCloseFrom(Caller.STAGE, 0.001));
@@ -246,6 +247,10 @@ final class StressMember {
     reconnect();
     resume();
     clock.run(1, 1);
+  }
+
+  boolean hostsActors() {
+    return overrides(Default.ACTOR_FACTORY);
   }
 
   boolean leavesOnClose() {
