@@ -30,6 +30,10 @@ final class Workload {
   private final Chaos chaos;
   private final LockHistory locks;
 
+  private enum LockCall {
+    TRY_ACQUIRE, ACQUIRE, ACQUIRE_WITH_TIMEOUT, ACQUIRE_ASYNC
+  }
+
   Workload(StressCluster cluster) {
     this.cluster = cluster;
     this.chaos = cluster.chaos();
@@ -87,13 +91,14 @@ final class Workload {
   }
 
   private void useLock(StressMember process) {
+    LockCall call = chaos.pick(List.of(LockCall.values()));
     try {
-      LockHistory.Request request = acquire(process.application(), process.api().lock(chaos.pick(LOCKS)));
+      LockHistory.Request request = acquire(call, process.application(), process.api().lock(chaos.pick(LOCKS)));
       if (request.isGranted()) {
         chaos.count(Trouble.LOCK_ACQUIRED);
         Chaos.sleep(lockDuration());
         locks.checkHolders();
-        if (chaos.happens(0.03)) {
+        if (mayCloseUnder(call) && chaos.happens(0.03)) {
           if (process.leavesOnClose()) {
             request.closesMember();
           }
@@ -108,13 +113,23 @@ final class Workload {
     }
   }
 
-  private LockHistory.Request acquire(Application application, ClusterLock lock)
+  /**
+   * A lock from {@code acquireAsync} belongs to no thread, so {@code close()} waits for it until the drain times out.
+   * With the default timeouts, that outlasts the round and its recovery.
+   */
+  private boolean mayCloseUnder(LockCall call) {
+    return call != LockCall.ACQUIRE_ASYNC || !cluster.shape().hasDefaultTimeouts();
+  }
+
+  private LockHistory.Request acquire(LockCall call, Application application, ClusterLock lock)
       throws InterruptedException, TimeoutException {
-    return switch (chaos.nextInt(4)) {
-      case 0 -> locks.acquire(application, lock, true, () -> tryAcquire(lock));
-      case 1 -> locks.acquire(application, lock, false, () -> Optional.of(lock.acquire()));
-      case 2 -> locks.acquire(application, lock, false, () -> Optional.of(lock.acquire(lockDuration())));
-      default -> locks.acquire(application, lock, false, () -> Optional.of(awaitOrCancel(lock.acquireAsync())));
+    return switch (call) {
+      case TRY_ACQUIRE -> locks.acquire(application, lock, true, () -> tryAcquire(lock));
+      case ACQUIRE -> locks.acquire(application, lock, false, () -> Optional.of(lock.acquire()));
+      case ACQUIRE_WITH_TIMEOUT ->
+          locks.acquire(application, lock, false, () -> Optional.of(lock.acquire(lockDuration())));
+      case ACQUIRE_ASYNC ->
+          locks.acquire(application, lock, false, () -> Optional.of(awaitOrCancel(lock.acquireAsync())));
     };
   }
 
