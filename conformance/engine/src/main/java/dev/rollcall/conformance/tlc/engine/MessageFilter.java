@@ -36,7 +36,8 @@ final class MessageFilter {
 
   /** What separates the parser's warnings: its progress, its headings, and two empty lines. */
   private static final Pattern PARSER_SEPARATOR = Pattern.compile("(?m)"
-      + "^(Parsing (file|module)|Semantic (processing|errors)|Linting of|\\*\\*\\* Warnings:|Warnings \\(\\d+\\)).*"
+      + "^(Parsing (file|module)|Semantic (processing|errors)|Linting of|\\*\\*\\* Warnings:).*"
+      + "|^Warnings \\(\\p{Nd}+\\).*" // The count is in the digits of the user's locale.
       + "|^!! WARNING: |\\R\\R\\R");
 
   /** The parser's warnings about checksums, which {@link PlusCalTranslation} replaces. */

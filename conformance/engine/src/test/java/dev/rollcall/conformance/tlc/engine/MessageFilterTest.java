@@ -18,4 +18,13 @@ class MessageFilterTest {
         TlcMessage.warning("A remark of this version."),
         TlcMessage.warning("A remark of a later version."));
   }
+
+  @Test
+  void a_heading_is_no_warning_in_any_locale() {
+    assertThat(MessageFilter.ofParser("""
+        Warnings (1) during syntax parsing of Lock:
+        Warnings (١) during syntax parsing of Door:
+        A remark.
+        """)).containsExactly(TlcMessage.warning("A remark."));
+  }
 }
