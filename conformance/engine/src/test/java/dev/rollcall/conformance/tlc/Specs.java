@@ -29,6 +29,11 @@ final class Specs {
     throw new AssertionError("expected a violation: " + result.outcome() + "\n" + result.rawOutput());
   }
 
+  /** Returns whether another TLC has refused the run with this text. It is never true of the bundled TLC. */
+  static boolean isRefusedByOtherTlc(CheckResult result, String text) {
+    return !IsolatedLoader.isBundled() && result.outcome() instanceof SpecError error && error.message().contains(text);
+  }
+
   static SpecError error(CheckResult result) {
     if (result.outcome() instanceof SpecError error) {
       return error;

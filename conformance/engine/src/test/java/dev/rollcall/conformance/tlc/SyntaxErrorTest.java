@@ -104,13 +104,24 @@ class SyntaxErrorTest {
   @Test
   void a_semicolon_after_the_last_word_is_harmless() throws IOException {
     String config = "INVARIANT Never " + CONFIG + "; \\* the end";
-    assertThat(Specs.violated(Tlc.check(run(" x = 0", config))).property()).isEqualTo("Never");
+    CheckResult result = Tlc.check(run(" x = 0", config));
+    if (!Specs.isRefusedByOtherTlc(result, "Lexical error at line 3, column 1")) {
+      assertThat(Specs.violated(result).property()).isEqualTo("Never");
+    }
     assertThat(ConfigFile.of(config).checkingOnly("Never")).isEqualTo(CONFIG + "INVARIANT Never\n");
   }
 
   @Test
   void a_configuration_may_have_non_ascii_comments_and_strings() throws IOException {
-    String config = "\\* é\n(* é\n (* é *) é *)\nCONSTANT Never = \"\\\"é\"\n" + CONFIG;
+    String config = "\\* é\n(* é\n (* é *) é *)\nCONSTANT Never = \"é\"\n" + CONFIG;
     assertThat(Tlc.check(run(" x = 0", config)).outcome()).isInstanceOf(Outcome.Passed.class);
+  }
+
+  @Test
+  void an_escaped_quote_does_not_end_a_string_of_a_configuration() throws IOException {
+    CheckResult result = Tlc.check(run(" x = 0", "CONSTANT Never = \"\\\"é\"\n" + CONFIG));
+    if (!Specs.isRefusedByOtherTlc(result, "escape sequences are not supported")) {
+      assertThat(result.outcome()).isInstanceOf(Outcome.Passed.class);
+    }
   }
 }
