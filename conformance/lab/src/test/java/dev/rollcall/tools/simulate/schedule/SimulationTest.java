@@ -165,6 +165,22 @@ class SimulationTest {
     assertThat(String.join(",", new Simulation(idle, hasty, false).run().broken())).isEqualTo(broken);
   }
 
+  /** After the restarts, n2 is Joining while every heartbeat fails. Its attempts take longer than their backoff. */
+  @Test
+  void a_joining_member_on_a_slow_link_does_not_flood_the_store_during_an_outage() {
+    Schedule outage = ScheduleFile.read("outage.json", """
+        {"seed": 516, "nodes": 2, "votes": 1, "probes": false, "lasts": "PT2M",
+         "defaults": ["leaveOnClose", "metrics"],
+         "links": [{"roundTrip": "PT0.216046022S", "readVersion": "PT0S"},
+           {"roundTrip": "PT0.357412701S", "readVersion": "PT0S"}],
+         "entries": [{"at": "PT18.489S", "action": "NodeCrash"}, {"at": "PT33.147S", "action": "NodeStart"},
+           {"at": "PT57.312S", "action": "NodeCrash"}, {"at": "PT57.317S", "action": "NodeStart"},
+           {"at": "PT77.68S", "action": "FailReads", "keys": "primary"}]}
+        """);
+
+    assertThat(run(outage).broken()).isEmpty();
+  }
+
   @Test
   void a_lease_that_expires_without_a_fault_is_a_violation() {
     Simulation simulation = new Simulation(schedule(), MemberActions.STANDARD, false);
