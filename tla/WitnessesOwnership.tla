@@ -33,7 +33,7 @@ DeniedMoveIsRefused == txn = "move" /\ Denied /\ Decides("refused")
 ActorThatCannotStartIsAbandoned == started = 1 /\ txn = "abandon" /\ result = "released"
 
 \* A start times out, and the actor is placed here again.  Its next start is skipped, because the first still hangs.
-HungStartIsNotRepeated == overdue /\ Skip
+HungStartIsNotRepeated == overdue /\ held > started /\ Skip
 
 \* A start callback returns after its timeout. By then the member has released the actor, so that the primary can move
 \* it.
