@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.InstrumentedSystem;
+import dev.rollcall.conformance.model.Definitions;
 import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.TraceHeader;
@@ -54,5 +56,29 @@ class OwnCodePlanTest {
 
     assertThat(plan.notPlanned().stream().map(Verdict.NotRun::name).collect(Collectors.joining(", ")))
         .isEqualTo(notRun);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+      "false, New Large Small Huge Medium",
+      "true,  New Small Medium Large Huge"})
+  void a_new_model_is_explored_first_and_after_an_edit_the_smallest_follow(
+      boolean isEdited, String order, @TempDir Path temp) throws IOException {
+    DoorSpec door = DoorSpec.in(temp).replacing("models.json", "\"models\": [", """
+        "models": [
+          {"name": "Medium", "module": "Door", "cfg": "Small.cfg", "distinct": 50, "transitions": 50},
+          {"name": "Huge", "module": "Door", "cfg": "Small.cfg", "distinct": 900, "transitions": 900},
+          {"name": "Large", "module": "Door", "cfg": "Small.cfg", "set": "quick", "distinct": 70, "transitions": 70},
+          {"name": "New", "module": "Door", "cfg": "Small.cfg"},""");
+    Definitions.write(door.directory());
+    if (isEdited) {
+      door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
+    }
+    VerifyOptions options = new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"),
+        ModelSet.STANDARD, 1, 1, "rollcall", false, true);
+    Systems systems = new Systems(Map.of("door", new Implementation(Door.factory(), List.of())));
+
+    assertThat(Plan.choose(options, systems, List.of()).exploredModels()).map(Manifest.Model::name)
+        .containsExactly(order.split(" ", -1));
   }
 }
