@@ -1,12 +1,22 @@
 package dev.rollcall.conformance.explore;
 
+import java.util.Set;
+
 /**
  * A system that gives exploration access to the internals of its steps: their store writes, the data that they access,
  * and their alternative code paths. The returned objects act on this system, and must be used on its thread.
  */
 public interface InstrumentedSystem extends ExplorableSystem {
   /** Marks a factory of instrumented systems, so that a run knows its coverage before it starts any system. */
-  interface Factory extends ExplorableSystem.Factory {}
+  interface Factory extends ExplorableSystem.Factory {
+    /**
+     * Returns the protocol actions of the layer that this system is built on, if there is one. The environment's
+     * actions then belong to that layer too.
+     */
+    default Set<String> lowerLayerActions() {
+      return Set.of();
+    }
+  }
 
   StoreEffects effects();
 

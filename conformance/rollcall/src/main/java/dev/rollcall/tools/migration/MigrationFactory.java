@@ -12,6 +12,7 @@ import dev.rollcall.tools.membership.MembershipSystem;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Starts one simulated cluster with actors per ActorMigration or Elections trace. Thread-safe. */
@@ -63,7 +64,12 @@ public final class MigrationFactory extends MembershipFactory {
   public Map<String, Set<String>> refusalReasons() {
     // The membership models cover the refusals of membership actions.
     Map<String, Set<String>> reasons = super.refusalReasons();
-    super.actions().forEach(inherited -> reasons.remove(inherited.name()));
+    reasons.keySet().removeAll(lowerLayerActions());
     return reasons;
+  }
+
+  @Override
+  public Set<String> lowerLayerActions() {
+    return super.actions().map(GuardedAction::name).collect(Collectors.toUnmodifiableSet());
   }
 }

@@ -206,16 +206,9 @@ public record JobFindings(
     return taken;
   }
 
-  /** Returns the system's own actions that fired in no model, and are therefore unchecked. */
-  public Collection<String> neverTaken() {
-    return taken().entrySet().stream().filter(action -> action.getValue() == 0).map(Map.Entry::getKey)
-        .filter(this::isOwn).toList();
-  }
-
-  /** Returns false if the action belongs to a lower protocol layer, whose own system must cover it. */
-  public boolean isOwn(String action) {
-    List<String> goals = explorations.stream().flatMap(each -> each.effects().situations().keySet().stream()).toList();
-    return goals.isEmpty() || goals.contains(EffectCoverage.withAnotherNode(action));
+  /** Returns the actions that fired in no model, and are therefore unchecked. */
+  public List<String> neverTaken() {
+    return taken().entrySet().stream().filter(action -> action.getValue() == 0).map(Map.Entry::getKey).toList();
   }
 
   /** Returns how often the implementation performed and refused each action during exploration. */

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 /**
  * Collects the problems of a run, and is the only class that decides which checks still run after a problem.
  *
- * <p>A fail-fast run stops once the root cause is found. Outdated generated files, and missing evidence that only a
- * search can find, do not stop the run, so that it reports all of them. After a failed proof, the run continues until
- * TLC has searched for a counterexample. Thread-safe.
+ * <p>A fail-fast run stops once the root cause is found. Outdated generated files, and missing evidence that only the
+ * explorations and later checks can find, do not stop the run, so that it reports all of them. After a failed proof,
+ * the run continues until TLC has searched for a counterexample. Thread-safe.
  */
 public final class Problems {
   /** The kinds of work that an earlier problem may cause to be skipped, even though the run continues. */
@@ -75,11 +75,26 @@ public final class Problems {
     }
   }
 
+  /**
+   * Adds missing evidence that is known before the costly checks. Each problem is announced at once, and a fail-fast
+   * run ends if there is any.
+   */
+  public synchronized void addEarly(Collection<Problem> missing) {
+    if (!shouldStop() && !missing.isEmpty()) {
+      missing.forEach(problem -> report(problem, true));
+      stopIfFailFast();
+    }
+  }
+
   private synchronized void report(Problem problem) {
+    report(problem, problem.kind() != Kind.OUTDATED && !hasAnyUpTo(problem.kind()));
+  }
+
+  private synchronized void report(Problem problem, boolean isAnnounced) {
     if (!isExpected(problem)) {
       listener.accept(problem.text());
     }
-    if (problem.kind() != Kind.OUTDATED && !hasAnyUpTo(problem.kind())) {
+    if (isAnnounced) {
       causeListener.accept(problem.text());
     }
     all.add(problem);

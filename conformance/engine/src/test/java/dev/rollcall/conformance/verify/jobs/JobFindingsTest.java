@@ -2,7 +2,6 @@ package dev.rollcall.conformance.verify.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.conformance.explore.EffectCoverage;
 import dev.rollcall.conformance.model.Pin;
 import dev.rollcall.conformance.report.Verdict;
 import java.util.List;
@@ -31,17 +30,5 @@ class JobFindingsTest {
     assertThat(both.of("door").neverTaken()).containsExactly("Steal");
     assertThat(both.of("door").taken()).isEqualTo(Map.of("Acquire", 3L, "Release", 4L, "Steal", 0L));
     assertThat(both.of("gate").neverTaken()).isEmpty();
-  }
-
-  @Test
-  void an_action_of_a_lower_layer_need_not_fire_again_in_the_system_above() {
-    EffectCoverage ofOwnActions = new EffectCoverage(Map.of(EffectCoverage.withAnotherNode("Place"), false), Map.of());
-    JobFindings.Explored explored = new JobFindings.Explored("actors",
-        new Verdict.ExplorationRow("M", true, 1, 0, 0, 0, 0, 0, 0, 0), "", Map.of(), Map.of(), Map.of(), ofOwnActions,
-        List.of(), List.of());
-    JobFindings found = new JobFindings(List.of(model("actors", Map.of("Place", 0L, "Join", 0L))), List.of(explored),
-        List.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
-
-    assertThat(found.neverTaken()).containsExactly("Place");
   }
 }
