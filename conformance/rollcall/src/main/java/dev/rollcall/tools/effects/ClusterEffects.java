@@ -33,7 +33,7 @@ public final class ClusterEffects implements StoreEffects {
     this.driver = driver;
     this.cluster = driver.cluster();
     this.writes = writes;
-    this.mutants = new EffectMutants(driver, writes.diff());
+    this.mutants = new EffectMutants(driver, writes);
     this.isOwn = isOwn;
     this.stored = stored;
   }

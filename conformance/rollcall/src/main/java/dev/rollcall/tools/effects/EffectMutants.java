@@ -26,12 +26,14 @@ final class EffectMutants {
 
   private final SharedStore shared;
   private final StoreDiff diff;
+  private final JournalRule journalRule;
   private final ProcessDriver driver;
   private final Map<String, Mutant[]> byAction = new HashMap<>();
 
-  EffectMutants(ProcessDriver driver, StoreDiff diff) {
+  EffectMutants(ProcessDriver driver, StepWrites writes) {
     this.shared = driver.cluster().shared();
-    this.diff = diff;
+    this.diff = writes.diff();
+    this.journalRule = writes.journalRule();
     this.driver = driver;
   }
 
@@ -80,7 +82,8 @@ final class EffectMutants {
 
     @Override
     public <T> T during(Supplier<T> steps) {
-      return shared.amendingCommits((store, before) -> amend(driver.withinStep(store), before), steps);
+      return journalRule.suspendedDuring(
+          () -> shared.amendingCommits((store, before) -> amend(driver.withinStep(store), before), steps));
     }
 
     private void amend(Store store, MemorySnapshot before) {

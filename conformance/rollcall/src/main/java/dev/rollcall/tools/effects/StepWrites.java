@@ -9,6 +9,7 @@ import java.util.List;
 public final class StepWrites {
   private final SimulatedCluster cluster;
   private final StoreDiff diff;
+  private final JournalRule journalRule;
   /** The action of the last step, or null if no step has run since the last restore. */
   private String lastAction;
   private MemorySnapshot beforeLastStep;
@@ -16,6 +17,7 @@ public final class StepWrites {
   public StepWrites(SimulatedCluster cluster) {
     this.cluster = cluster;
     this.diff = new StoreDiff(cluster.keys());
+    this.journalRule = new JournalRule(diff);
   }
 
   /** Records the action of the step that just ran, and the store's contents before it. */
@@ -35,6 +37,10 @@ public final class StepWrites {
   /** Returns the {@code StoreRules} that the writes violate. */
   public List<InvariantViolation> violatedRules() {
     return isEmpty() ? List.of() : StoreRules.violatedBy(cluster, lastAction, entries());
+  }
+
+  public JournalRule journalRule() {
+    return journalRule;
   }
 
   StoreDiff diff() {

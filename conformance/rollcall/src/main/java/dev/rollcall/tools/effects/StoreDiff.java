@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,6 +34,11 @@ final class StoreDiff {
     boolean isOfElections() {
       return stored.keys().actors().areOfElections();
     }
+
+    /** Describes the write, such as "deletes cluster/orders/nodes/n1". */
+    String describe() {
+      return change.name().toLowerCase(Locale.ROOT) + "s " + Keys.describe(key);
+    }
   }
 
   StoreDiff(Keys keys) {
@@ -41,7 +47,16 @@ final class StoreDiff {
 
   /** Returns the entries of both snapshots in key order. Omits unchanged keys that have no declared kind. */
   List<Entry> between(MemorySnapshot before, MemorySnapshot after) {
-    List<Entry> entries = new ArrayList<>(after.size() + 4);
+    return compare(before, after, true);
+  }
+
+  /** Returns only the entries that differ, in key order. */
+  List<Entry> changedBetween(MemorySnapshot before, MemorySnapshot after) {
+    return compare(before, after, false);
+  }
+
+  private List<Entry> compare(MemorySnapshot before, MemorySnapshot after, boolean listsUnchanged) {
+    List<Entry> entries = new ArrayList<>(listsUnchanged ? after.size() + 4 : 4);
     Iterator<KeyValue> olds = before.iterator();
     Iterator<KeyValue> news = after.iterator();
     KeyValue old = next(olds);
@@ -50,9 +65,12 @@ final class StoreDiff {
       int order = old == now ? 0 : old == null ? 1 : now == null ? -1 : old.key().compareTo(now.key());
       if (order > 0) {
         add(entries, now.key(), null, EntryChange.INSERT);
-      } else {
-        add(entries, old.key(), old.value(),
-            order < 0 ? EntryChange.DELETE : old.equals(now) ? EntryChange.NONE : EntryChange.UPDATE);
+      } else if (order < 0) {
+        add(entries, old.key(), old.value(), EntryChange.DELETE);
+      } else if (!old.equals(now)) {
+        add(entries, old.key(), old.value(), EntryChange.UPDATE);
+      } else if (listsUnchanged) {
+        add(entries, old.key(), old.value(), EntryChange.NONE);
       }
       old = order <= 0 ? next(olds) : old;
       now = order >= 0 ? next(news) : now;

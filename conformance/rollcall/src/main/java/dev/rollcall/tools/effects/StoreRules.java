@@ -5,7 +5,6 @@ import dev.rollcall.NodeState;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.KeyKind;
-import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Kinds;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
@@ -15,7 +14,6 @@ import dev.rollcall.tools.effects.StoreDiff.EntryChange;
 import dev.rollcall.tools.harness.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -187,7 +185,6 @@ final class StoreRules {
   }
 
   private void addViolation(String rule, Entry entry, String why) {
-    String verb = entry.change().name().toLowerCase(Locale.ROOT) + "s";
-    violations.add(new InvariantViolation(rule, action + " " + verb + " " + Keys.describe(entry.key()) + ", " + why));
+    violations.add(new InvariantViolation(rule, action + " " + entry.describe() + ", " + why));
   }
 }

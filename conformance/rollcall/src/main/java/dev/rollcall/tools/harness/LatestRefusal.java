@@ -12,7 +12,7 @@ import java.util.Optional;
  * unless several of its guards share the code. Not thread-safe.
  */
 public final class LatestRefusal {
-  /** Null if the latest step was not refused. */
+  /** Null if the latest step was not refused, or had a conflict. */
   private GuardedAction<?> action;
   private Refusal reason;
   /** The latest guard with a shared code that was false in this step, or null. */
@@ -39,7 +39,7 @@ public final class LatestRefusal {
   }
 
   void record(GuardedAction<?> refused, Refusal code) {
-    action = refused;
+    action = code == Refusal.CONFLICT ? null : refused; // The store reports a conflict, after all guards have held.
     reason = code;
   }
 

@@ -2,6 +2,7 @@ package dev.rollcall.tools.effects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ActorHost;
 import dev.rollcall.Refusal;
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.ClosedExplorer;
@@ -20,6 +21,7 @@ import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.PrimaryResign;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Kinds;
+import dev.rollcall.protocol.schema.Suspicion;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.migration.MigrationFactory;
@@ -70,10 +72,19 @@ class EffectsTest {
   }
 
   @Test
-  void the_explored_state_graph_changes_if_a_mutant_clears_all_failure_votes_on_resignation() {
+  void the_explored_state_graph_changes_if_a_mutant_voids_all_failure_votes_on_resignation() {
+    Exploration found = explore("QuickBystanders", resigningAnd(registry -> registry.suspicions()
+        .forEach((target, votes) -> votes.forEach(
+            (voter, vote) -> registry.putSuspicion(target, voter, new Suspicion(ActorHost.RELEASED, vote.seen()))))));
+    assertThat(found.digest()).isPresent().isNotEqualTo(pinnedDigest());
+  }
+
+  @Test
+  void exploration_reports_a_deleted_vote_that_the_journal_would_omit() {
     Exploration found = explore("QuickBystanders",
         resigningAnd(registry -> registry.records().keySet().forEach(registry::clearSuspicions)));
-    assertThat(found.digest()).isPresent().isNotEqualTo(pinnedDigest());
+    assertThat(found.divergence().orElseThrow().text("")).contains(
+        JournalRule.NAME, "PrimaryResign deletes cluster/replay/suspicions/", "replace the vote");
   }
 
   @Test
