@@ -67,7 +67,7 @@ public final class CloseChecker {
     requireLeft("member stops");
   }
 
-  /** Stops judging, because the process was killed or runs the previous release. */
+  /** Stops judging, because the process was killed. */
   public void excuse() {
     isExcused = true;
   }

@@ -241,8 +241,6 @@ public sealed interface Event {
     HOSTS_NO_ACTORS,
     /** The member has no membership listener. */
     HAS_NO_LISTENER,
-    /** The member is of the previous release, so a newer guarantee need not hold for it. */
-    RUNS_PREVIOUS_RELEASE,
     LEASE_VALID,
     /** The lease has expired according to the member's clock. */
     LEASE_EXPIRED,

@@ -111,7 +111,6 @@ public final class HistoryChecker {
       case OBSERVES -> member.isObserver = true;
       case HOSTS_NO_ACTORS -> member.hostsActors = false;
       case HAS_NO_LISTENER -> member.hasListener = false;
-      case RUNS_PREVIOUS_RELEASE -> member.runsPreviousRelease = true;
       case LEASE_VALID -> {
         member.hasLease = true;
         member.leaselessAt = position;

@@ -54,7 +54,7 @@ final class ListenerChecker {
   void leaseChanged(boolean isLost) {
     history.findings.require(!isPrimaryLostDue(), EXPIRY_ENDS_TERM,
         () -> this + " receives a further lease event, but no primaryLost for its expired term " + expiredTerm);
-    if (isLost && !member.runsPreviousRelease) {
+    if (isLost) {
       expiredTerm = primary.filter(this::isOwn).map(PrimaryInfo::term).orElse(expiredTerm);
     }
   }
@@ -205,7 +205,6 @@ final class ListenerChecker {
 
   @Override
   public String toString() {
-    return (member.isObserver ? "the observer at " : "the listener of ") + source
-        + (member.runsPreviousRelease ? " (previous release)" : "");
+    return (member.isObserver ? "the observer at " : "the listener of ") + source;
   }
 }

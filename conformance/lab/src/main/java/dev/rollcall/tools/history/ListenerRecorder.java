@@ -29,11 +29,6 @@ public final class ListenerRecorder implements MembershipListener {
     facts.accept(Fact.CLOSED);
   }
 
-  /** Records that the member is of the previous release. */
-  public void runsPreviousRelease() {
-    history.record(new Event.Happened(source, Fact.RUNS_PREVIOUS_RELEASE));
-  }
-
   /** Returns whether the listener has received {@code leaseLost} in its own term, and no {@code primaryLost} since. */
   boolean isPrimaryLostDue() {
     return history.isPrimaryLostDue(source);

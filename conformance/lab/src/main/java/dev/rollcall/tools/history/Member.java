@@ -9,7 +9,6 @@ final class Member {
   boolean isObserver;
   boolean hostsActors = true;
   boolean hasListener = true;
-  boolean runsPreviousRelease;
   boolean hasLease;
   /**
    * The index of the latest event at which the lease may have been invalid. Meaningful only while the lease is valid.

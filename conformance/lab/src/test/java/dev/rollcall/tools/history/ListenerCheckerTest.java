@@ -161,25 +161,11 @@ class ListenerCheckerTest extends HistoryFixture {
     violatesAtOnce(EXPIRY_ENDS_TERM);
   }
 
-  @Test
-  void the_term_of_the_previous_release_may_outlast_an_expiry() {
-    happens(Event.Fact.RUNS_PREVIOUS_RELEASE);
-    expireAsPrimary();
-    happens(Event.Fact.LEASE_REGAINED);
-    violatesAtOnce();
-  }
-
   private PrimaryInfo expireAsPrimary() {
     PrimaryInfo own = new PrimaryInfo(N1.node(), OWN_JOIN.incarnation(), OWN_JOIN.incarnation(), Instant.EPOCH);
     receives(new PrimaryElected(own));
     happens(Event.Fact.LEASE_LOST);
     return own;
-  }
-
-  @Test
-  void a_violation_says_that_its_member_is_of_the_previous_release() {
-    happens(Event.Fact.RUNS_PREVIOUS_RELEASE);
-    assertThat(violationsAtRest().get(CHANGES_ARE_DELIVERED_ONCE)).startsWith("the listener of n1 (previous release)");
   }
 
   @Test
