@@ -69,6 +69,7 @@ class StoredDataTest {
   private static final String OF_PREVIEW_11 = "format-1-of-49e97f29";
   private static final String OF_84397C41 = "format-1-of-84397c41";
   private static final String OF_A166B516 = "format-1-of-a166b516";
+  private static final String OF_D8BFB556 = "format-1-of-d8bfb556";
   private static final Keys KEYS = new Keys("orders");
   private static final ActorId VACATED = ActorId.of("cart-1");
   private static final List<ActorId> PLACED =
@@ -126,7 +127,7 @@ class StoredDataTest {
   @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68", WITH_LOCKS + ", 71",
       WITH_WAITERS + ", 72", OF_PREVIEW_5 + ", 79", OF_PREVIEW_6 + ", 83", OF_PREVIEW_7 + ", 86",
       OF_PREVIEW_8 + ", 93", OF_PREVIEW_9 + ", 84", OF_PREVIEW_10 + ", 87", OF_PREVIEW_11 + ", 72",
-      OF_84397C41 + ", 80", OF_A166B516 + ", 77"})
+      OF_84397C41 + ", 80", OF_A166B516 + ", 77", OF_D8BFB556 + ", 76"})
   void all_journal_events_of_an_earlier_build_are_readable(String name, long events) throws IOException {
     JournalReader journal = new JournalReader(open(name), KEYS);
     assertThat(journal.read(Versionstamp.NONE, Long.MAX_VALUE, event -> {})).isEqualTo(events);
@@ -167,7 +168,7 @@ class StoredDataTest {
   @ParameterizedTest
   @CsvSource({WITH_LOCKS + ", 1", WITH_WAITERS + ", 2", OF_PREVIEW_5 + ", 2", OF_PREVIEW_6 + ", 2",
       OF_PREVIEW_7 + ", 2", OF_PREVIEW_8 + ", 2", OF_PREVIEW_9 + ", 2", OF_PREVIEW_10 + ", 2",
-      OF_PREVIEW_11 + ", 2", OF_84397C41 + ", 2", OF_A166B516 + ", 2"})
+      OF_PREVIEW_11 + ", 2", OF_84397C41 + ", 2", OF_A166B516 + ", 2", OF_D8BFB556 + ", 2"})
   void a_member_takes_over_actors_and_continues_lock_terms_from_the_data_of_an_earlier_build(String name,
       long orderTerm) throws IOException {
     MemoryStore store = open(name);
@@ -196,7 +197,7 @@ class StoredDataTest {
 
   @ParameterizedTest
   @ValueSource(strings = {OF_PREVIEW_6, OF_PREVIEW_7, OF_PREVIEW_8, OF_PREVIEW_9, OF_PREVIEW_10, OF_PREVIEW_11,
-      OF_84397C41, OF_A166B516})
+      OF_84397C41, OF_A166B516, OF_D8BFB556})
   void a_member_takes_over_the_claim_of_a_process_that_died_before_it_placed_the_required_actors(String name)
       throws IOException {
     MemoryStore store = open(name);
@@ -249,7 +250,8 @@ class StoredDataTest {
       OF_PREVIEW_10 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       OF_PREVIEW_11 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
       OF_84397C41 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
-      OF_A166B516 + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
+      OF_A166B516 + ", nodes heartbeats receipts primary actors journal changes elections/actors",
+      OF_D8BFB556 + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
   void values_of_an_earlier_build_are_reencoded_to_the_same_bytes(String name, String kinds) throws IOException {
     Set<String> compared = new HashSet<>();
     entries(name).forEach((key, value) -> REENCODERS.forEach((kind, reencoder) -> {
