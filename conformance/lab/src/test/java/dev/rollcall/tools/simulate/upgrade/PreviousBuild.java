@@ -1,12 +1,9 @@
 package dev.rollcall.tools.simulate.upgrade;
 
-import dev.rollcall.ActorFactory;
-import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
-import dev.rollcall.Fence;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.MembershipView;
@@ -18,13 +15,11 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.PrimaryFence;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.journal.Journal;
-import dev.rollcall.runtime.ApplicationCode;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.runtime.Platform;
 import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
-import dev.rollcall.store.ReadView;
 import dev.rollcall.tools.compatibility.Release;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
@@ -36,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,21 +40,17 @@ import java.util.function.Function;
  * the store packages are shared. Thread-safe.
  */
 final class PreviousBuild implements MemberBuild {
-  private final boolean usesListener;
   private final Loader loader;
   private final BuildBridge toPrevious;
   private final BuildBridge toCurrent;
 
-  /** @param usesListener whether its members run their actors with an {@code ActorListener} instead of a factory */
-  PreviousBuild(boolean usesListener) {
-    this.usesListener = usesListener;
+  PreviousBuild() {
     this.loader = new Loader(BuildBridge.unchecked(Release.PREVIOUS.library().toUri()::toURL));
     this.toPrevious = new BuildBridge(loader, Map.of(
         "protocol.schema.Keys", keys -> create("protocol.schema.Keys", Fleet.CLUSTER),
         "protocol.journal.Journal", journal -> journal == Journal.OFF ? constant("protocol.journal.Journal", "OFF")
             : call("protocol.journal.Journal", "keeping", Duration.ofDays(1)),
         "PlacementStrategy", this::previousStrategy,
-        "runtime.ApplicationCode", code -> previousCode((ApplicationCode) code),
         "runtime.loop.Supervisor", supervisor -> previousSupervisor((Supervisor) supervisor)));
     this.toCurrent = toPrevious.back(PreviousBuild.class.getClassLoader(), Map.of(
         // Substitute an empty heartbeat history: it cannot be copied between builds, and no check needs it.
@@ -90,43 +80,6 @@ final class PreviousBuild implements MemberBuild {
   private Object previousSupervisor(Supervisor current) {
     return create("runtime.loop.Supervisor", (Consumer<Throwable>) current::report,
         toPrevious.named("runtime.loop.ThreadScheduler", current.scheduler()));
-  }
-
-  private Object previousCode(ApplicationCode code) {
-    Object listener = code.actorFactory().filter(any -> usesListener)
-        .map(factory -> toPrevious.named("ActorListener", new FactoryAsListener(factory)))
-        .orElseGet(() -> constant("ActorListener", "SILENT"));
-    return create("runtime.ApplicationCode", toPrevious.named("MembershipListener", code.listener()), listener,
-        code.actorFactory().filter(any -> !usesListener).map(factory -> toPrevious.named("ActorFactory", factory)),
-        toPrevious.named("MemberMetrics", code.metrics()), toPrevious.named("PeerProbes", code.probes()),
-        previousStrategy(code.placement()), code.drain());
-  }
-
-  /** Has the methods of the previous release's {@code ActorListener}, which opens and closes workers in them. */
-  public static final class FactoryAsListener {
-    private final ActorFactory factory;
-    private final Map<ActorId, AutoCloseable> workers = new ConcurrentHashMap<>();
-
-    FactoryAsListener(ActorFactory factory) {
-      this.factory = factory;
-    }
-
-    public void activated(ActorId actor, long epoch) throws Exception {
-      workers.put(actor, factory.open(actor, new Epoch(epoch)));
-    }
-
-    @SuppressWarnings("unused") // The bridge finds the method by its number of parameters.
-    public void deactivated(ActorId actor, long epoch) throws Exception {
-      workers.remove(actor).close();
-    }
-  }
-
-  /** Stands in for the fence that a listener does not receive. */
-  record Epoch(long token) implements Fence {
-    @Override
-    public void check(ReadView transaction) {
-      throw new UnsupportedOperationException("a listener receives only the epoch");
-    }
   }
 
   @Override

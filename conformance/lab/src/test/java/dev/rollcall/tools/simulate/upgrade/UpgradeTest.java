@@ -57,8 +57,7 @@ class UpgradeTest {
   private static final int SEEDS = 20;
   private static final Duration ROUND_TRIP = Duration.ofMillis(2);
 
-  private final PreviousBuild previous = new PreviousBuild(false);
-  private final PreviousBuild previousWithListener = new PreviousBuild(true);
+  private final PreviousBuild previous = new PreviousBuild();
 
   /** An interface for calling the {@code Doctor} of the previous release. */
   private interface PreviousDoctor {
@@ -89,7 +88,7 @@ class UpgradeTest {
     Map<Boolean, Set<String>> steps =
         Map.of(true, new ConcurrentSkipListSet<>(), false, new ConcurrentSkipListSet<>());
     LongStream.rangeClosed(1, SEEDS).parallel().forEach(seed -> {
-      RandomUpgrade upgrade = new RandomUpgrade(seed, seed % 2 == 0 ? previous : previousWithListener);
+      RandomUpgrade upgrade = new RandomUpgrade(seed, previous);
       SimulationResult result = upgrade.run();
       assertThat(result.passed()).as(() -> result.passed() ? "" : upgrade.explain(result)).isTrue();
       assertThat(upgrade.skipped()).as("views that follow a gap, with seed %d", seed).isZero();
@@ -121,31 +120,30 @@ class UpgradeTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_listener_of_the_previous_release_hands_its_actors_to_a_factory_and_takes_them_back(boolean isGraceful) {
+  void a_member_of_the_previous_release_hands_its_actors_to_a_new_one_and_takes_them_back(boolean isGraceful) {
     Fleet fleet = Fleets.checked(MembershipConfig.DEFAULT, false, 1);
     List<String> events = new ArrayList<>();
     Function<String, Consumer<MemberBuilder>> recording = build -> builder -> builder.rebalance(false)
         .actorFactory((actor, fence) -> {
-          // Only the listener's adapter passes this type of fence.
-          String worker = (fence instanceof PreviousBuild.Epoch ? " listener " : " factory ") + actor + fence.token();
+          String worker = " " + actor + fence.token();
           events.add("start " + build + worker);
           return () -> events.add("stop " + build + worker);
         });
     List<String> actors = List.of("a", "b", "c");
-    FleetMember old = start(fleet, previousWithListener, recording.apply("old"));
+    FleetMember old = start(fleet, previous, recording.apply("old"));
     actors.forEach(actor -> old.api().actors().place(ActorId.of(actor)));
     await(fleet, "the actors run", () -> events.size() == 3, polls(fleet, 3));
 
     FleetMember upgraded = start(fleet, MemberActions.STANDARD, recording.apply("new"));
     depart(fleet, old, isGraceful);
-    await(fleet, "the factory has the actors", () -> events.size() == 9, Duration.ofMinutes(1));
-    FleetMember rolledBack = start(fleet, previousWithListener, recording.apply("old"));
+    await(fleet, "the new member has the actors", () -> events.size() == 9, Duration.ofMinutes(1));
+    FleetMember rolledBack = start(fleet, previous, recording.apply("old"));
     depart(fleet, upgraded, isGraceful);
-    await(fleet, "the listener has the actors", () -> events.size() == 15, Duration.ofMinutes(1));
+    await(fleet, "the old member has the actors", () -> events.size() == 15, Duration.ofMinutes(1));
 
     assertThat(actors).allSatisfy(actor -> assertThat(events).containsSubsequence(
-        "start old listener " + actor + 1, "stop old listener " + actor + 1, "start new factory " + actor + 2,
-        "stop new factory " + actor + 2, "start old listener " + actor + 3));
+        "start old " + actor + 1, "stop old " + actor + 1, "start new " + actor + 2,
+        "stop new " + actor + 2, "start old " + actor + 3));
     assertThat(rolledBack.api().actors().count()).isEqualTo(3);
     assertThatPreviousToolsRead(fleet.store());
     assertNoViolations(fleet);
