@@ -317,9 +317,9 @@ public final class Fleet {
     retries.ifPresent(RetryCheck::expectNewWork);
   }
 
-  /** Returns the store for a new member. Only the current build must limit its retries. */
-  Store metered(MemberBuild build, FleetMember member, Store to) {
-    return retries.filter(any -> build.isCurrent()).map(check -> check.metered(member, to)).orElse(to);
+  /** Returns the store for a new member, whose retries are counted. */
+  Store metered(FleetMember member, Store to) {
+    return retries.map(check -> check.metered(member, to)).orElse(to);
   }
 
   /** Returns the store for an operator's command on this node. It has no faults and no latency. */

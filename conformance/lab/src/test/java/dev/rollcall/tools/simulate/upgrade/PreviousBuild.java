@@ -1,37 +1,29 @@
 package dev.rollcall.tools.simulate.upgrade;
 
-import dev.rollcall.Actors;
-import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
-import dev.rollcall.Election;
 import dev.rollcall.LeastLoaded;
-import dev.rollcall.MemberHealth;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
-import dev.rollcall.NodeState;
-import dev.rollcall.PrimaryInfo;
 import dev.rollcall.detector.HeartbeatHistory;
-import dev.rollcall.protocol.NodeContext;
-import dev.rollcall.protocol.PrimaryFence;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.runtime.Platform;
+import dev.rollcall.runtime.Platform.Wait;
 import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.tools.compatibility.Release;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
-import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -87,39 +79,30 @@ final class PreviousBuild implements MemberBuild {
     return false;
   }
 
+  /** The methods of the previous release's {@code RunningMember} that are not in {@link ClusterMember}. */
+  private interface PreviousMember {
+    ProcessState process();
+
+    void request(Class<?> action, NodeId target);
+  }
+
   @Override
   public Started start(Assembly assembly) {
-    NodeContext context = assembly.context();
-    Driver driver = open(Driver.class, "runtime.MemberDriver", toPrevious.same(context),
-        call("protocol.Protocol", "standard"), constant("migration.ActorActions", "STANDARD"),
-        toPrevious.same(assembly.settings()),
-        toPrevious.named("runtime.MemberEnvironment", withPoolByName(assembly.environment())));
-    Platform platform = assembly.platform();
-    platform.timer().start(driver::runTimers, () -> {});
-    platform.loop().start(driver::run, () -> {
-      driver.close();
-      platform.timer().end();
-    });
-    return new Started((ClusterMember) Proxy.newProxyInstance(getClass().getClassLoader(),
-        new Class<?>[] {ClusterMember.class}, (proxy, method, arguments) -> switch (method.getName()) {
-          case "join" -> woken(platform, driver.join());
-          case "leave" -> woken(platform, driver.leave());
-          case "state" -> driver.state();
-          case "health" -> driver.health();
-          case "view" -> driver.process().view();
-          case "primary" -> driver.primary();
-          case "isPrimary" -> driver.process().isPrimary(context.reading());
-          case "fence" -> Optional.of(driver.process()).filter(process -> process.isPrimary(context.reading()))
-              .map(process -> PrimaryFence.of(context, process));
-          case "actors" -> driver.actors();
-          case "election" -> driver.election((String) arguments[0]);
-          case "lock" -> driver.lock((String) arguments[0]);
-          case "hashCode" -> System.identityHashCode(proxy);
-          case "equals" -> proxy == arguments[0];
-          default -> throw new UnsupportedOperationException(method.getName());
-        }), driver::process, request -> {
-          throw new UnsupportedOperationException("the previous release cannot take the request " + request);
-        });
+    Assembly adapted = new Assembly(assembly.context(), assembly.settings(), withPoolByName(assembly.environment()),
+        withTranslatedWaits(assembly.platform()), assembly.leaveOnClose());
+    Object protocol = call("protocol.Protocol", "standard");
+    Object running =
+        invoke(toPrevious.same(adapted), "start", protocol, constant("migration.ActorActions", "STANDARD"));
+    PreviousMember member = toCurrent.as(PreviousMember.class, running);
+    // An application of the previous release cannot request an action that was added later.
+    return new Started(toCurrent.as(ClusterMember.class, running), member::process,
+        request -> action(protocol, request.action())
+            .ifPresent(action -> member.request(action.getClass(), request.target().orElse(null))));
+  }
+
+  private static Optional<Object> action(Object protocol, String name) {
+    return Optional.ofNullable(
+        BuildBridge.unchecked(() -> protocol.getClass().getMethod("action", String.class).invoke(protocol, name)));
   }
 
   /** Lets the pool accept the previous release's {@code Purpose}, which is another class. */
@@ -130,36 +113,14 @@ final class PreviousBuild implements MemberBuild {
         current.executors().withPool((Function<Purpose, Executor>) (Function<?, Executor>) byName), current.options());
   }
 
-  private static <T> T woken(Platform platform, T result) {
-    platform.loop().wake();
-    return result;
-  }
-
-  /** The methods of the previous release's {@code MemberDriver} that a simulated process needs. */
-  public interface Driver {
-    long run();
-
-    long runTimers();
-
-    CompletableFuture<MembershipView> join();
-
-    CompletableFuture<Void> leave();
-
-    ProcessState process();
-
-    NodeState state();
-
-    MemberHealth health();
-
-    Optional<PrimaryInfo> primary();
-
-    Actors actors();
-
-    Election election(String name);
-
-    ClusterLock lock(String name);
-
-    void close();
+  /** Lets the platform accept the previous release's {@code Wait}, which is another interface. */
+  @SuppressWarnings("unchecked")
+  private Platform withTranslatedWaits(Platform current) {
+    BiPredicate<Object, Duration> await =
+        (wait, atMost) -> current.await().test(toCurrent.as(Wait.class, wait), atMost);
+    return new Platform(current.loop(), current.timer(), current.listener(), current.pool(), current.closer(),
+        (BiPredicate<Wait, Duration>) (BiPredicate<?, Duration>) await, current.random(), current.tokens(),
+        current.supervisor(), current.shutdown());
   }
 
   /** Instantiates a class of the previous release, and adapts it to an interface that uses the current types. */
@@ -182,6 +143,12 @@ final class PreviousBuild implements MemberBuild {
   private Object call(String type, String method, Object... arguments) {
     return BuildBridge.unchecked(() -> BuildBridge.method(loader.type(type), method, arguments.length)
         .invoke(null, arguments));
+  }
+
+  /** Calls a method of an object of the previous release, and converts neither the arguments nor the result. */
+  private static Object invoke(Object object, String method, Object... arguments) {
+    return BuildBridge.unchecked(() -> BuildBridge.method(object.getClass(), method, arguments.length)
+        .invoke(object, arguments));
   }
 
   private Object constant(String type, String name) {

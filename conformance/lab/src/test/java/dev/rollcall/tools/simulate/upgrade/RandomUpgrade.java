@@ -61,6 +61,8 @@ final class RandomUpgrade {
     }
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 10.0);
+    rates.put(ScheduledAction.NODE_CLOSE, 2.0);
+    rates.put(ScheduledAction.PRIMARY_RESIGN, 2.0);
     Schedule faults = new ScheduleGenerator(NODES, LASTS, rates).generate(seed);
     List<Entry> entries = new ArrayList<>(faults.entries());
     changes.forEach(change -> restartAll(entries, change));
