@@ -38,11 +38,15 @@ final class ActionFiring {
 
   /** Adds a model of the new version. An incomplete run can show that an action fires, but not that it never does. */
   void add(String model, List<Definition> before, List<Definition> after, CheckResult result) {
+    add(model, after.stream().filter(each -> !before.contains(each)).map(Definition::name).collect(Collectors.toSet()),
+        after, result);
+  }
+
+  /** @param changed the names of the new and changed definitions */
+  void add(String model, Set<String> changed, List<Definition> after, CheckResult result) {
     Map<String, Long> taken = new HashMap<>();
     // TLC names an action of an instantiated module Instance!Action. Strip the prefix to match its definition.
     result.coverage().forEach(row -> taken.merge(row.action().replaceFirst(".*!", ""), row.taken(), Long::sum));
-    Set<String> changed =
-        after.stream().filter(each -> !before.contains(each)).map(Definition::name).collect(Collectors.toSet());
     Uses uses = new Uses(after, taken.keySet());
     for (Definition definition : after) {
       String name = definition.name();

@@ -42,10 +42,15 @@ public final class Definitions {
 
   /** Returns the definitions that were changed, added or removed. Returns an empty list if no hashes are recorded. */
   public static List<Change> changed(Path specDir) throws IOException {
+    return changed(specDir, ModuleFiles.in(specDir));
+  }
+
+  /** Like {@link #changed(Path)}, but reads only the given modules. */
+  public static List<Change> changed(Path specDir, List<Path> modules) throws IOException {
     List<Change> changes = new ArrayList<>();
     if (Files.exists(specDir.resolve(FILE))) {
       ObjectNode accepted = Pins.readObject(specDir.resolve(FILE));
-      for (Path module : ModuleFiles.in(specDir)) {
+      for (Path module : modules) {
         String file = String.valueOf(module.getFileName());
         JsonNode before = accepted.path(file);
         List<Definition> definitions = ModuleFiles.definitions(module);
