@@ -57,7 +57,7 @@ public final class Definitions {
         ObjectNode now = hashes(definitions);
         definitions.stream().filter(each -> !now.get(each.name()).equals(before.get(each.name())))
             .forEach(each -> changes.add(new Change(module, each.name(), each.name() + " ("
-                + (before.has(each.name()) ? "" : "new, ") + file + ", line " + (each.start() + 1) + ")",
+                + (before.has(each.name()) ? "" : "new, ") + each.place() + ")",
                 Json.text(before.path(each.name())))));
         before.properties().stream().filter(each -> !now.has(each.getKey()))
             .forEach(each -> changes.add(

@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
@@ -241,7 +242,7 @@ public final class RunPage {
 
   /**
    * Adds a trace. If it ends with a step that the spec forbids, the page also shows the violated guard. If it is a
-   * counterexample, the page shows the edited guards that allow its last step.
+   * counterexample, the page shows the edited guards that allow its last step, or that the step's action is new.
    */
   public void add(String name, Trace trace, String group) throws IOException {
     String tried = trace.header().notes().getOrDefault("tried", "");
@@ -250,12 +251,18 @@ public final class RunPage {
     if (brokenGuard.isEmpty()) {
       brokenGuard = broken.stream().map(DivergenceCause::describe).collect(Collectors.joining(", "));
     }
-    List<TrueConjunct> changed = own.isPresent() || !ChangedGuards.applyTo(trace) ? List.of()
-        : ChangedGuards.ofLastStep(trace, specDir, manifest, Definitions.changed(specDir));
+    List<Change> edits = own.isPresent() || !ChangedGuards.applyTo(trace) ? List.of() : Definitions.changed(specDir);
+    List<TrueConjunct> changed = ChangedGuards.ofLastStep(trace, specDir, manifest, edits);
     List<Excerpt> definitions = Stream.<Conjunct>concat(broken.stream(), changed.stream())
-        .flatMap(guard -> text.at(guard.module(), guard.line()).stream()).distinct().toList();
+        .flatMap(guard -> text.at(guard.module(), guard.line()).stream()).distinct()
+        .collect(Collectors.toCollection(ArrayList::new));
+    List<String> sentences = new ArrayList<>(remarks.apply(trace.header()));
+    ChangedGuards.newAction(trace, specDir, manifest, edits).ifPresent(action -> {
+      definitions.add(PropertyComments.excerpt(action));
+      sentences.addFirst(ChangedGuards.describeNew(action, trace));
+    });
     page.add(name, trace, new Comment(group, shown(broken), shown(changed),
-        definitions.isEmpty() ? text.of(tried.replaceAll("\\(.*", "")) : definitions, remarks.apply(trace.header())));
+        definitions.isEmpty() ? text.of(tried.replaceAll("\\(.*", "")) : definitions, sentences));
   }
 
   private static List<Guard> shown(List<? extends Conjunct> guards) {

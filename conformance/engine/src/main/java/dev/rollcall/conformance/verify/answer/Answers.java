@@ -7,6 +7,7 @@ import dev.rollcall.conformance.model.Counterexamples;
 import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.model.Pin;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.model.SpecVariables;
@@ -206,6 +207,10 @@ public final class Answers {
 
   /** Says why the last step of a counterexample was enabled, if an edit has changed that. */
   private List<String> changedGuards(Trace trace) {
+    Optional<Definition> added = ChangedGuards.newAction(trace, specDir, manifest, decisions);
+    if (added.isPresent()) {
+      return wrapped(ChangedGuards.describeNew(added.get(), trace));
+    }
     return DivergenceCause.guardLines("Changed guard, true before step " + trace.steps(),
         ChangedGuards.ofLastStep(trace, specDir, manifest, decisions)).stream()
         .flatMap(line -> line.startsWith(INDENT) ? Stream.of(cut(line)) : wrapped(line).stream()).toList();

@@ -36,7 +36,7 @@ public final class PropertyComments {
           // Only the nearest definition counts: an instantiated module may use the same name.
           if (names.remove(each.name()) && !each.description().isEmpty()) {
             comments.computeIfAbsent(each.name(), any -> new LinkedHashSet<>())
-                .add(new Comment(each.description(), file.getFileName() + ", line " + (each.start() + 1)));
+                .add(new Comment(each.description(), each.place()));
           }
         }
       }
