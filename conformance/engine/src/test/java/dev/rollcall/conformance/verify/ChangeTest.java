@@ -96,7 +96,8 @@ class ChangeTest extends DoorVerification {
     Verdict.Answer answer = refused(CORRECT, failFast);
     assertThat(answer.kind()).isEqualTo("specification");
     assertThat(answer.text()).startsWith("The specification is wrong: model Small: UsesAreLimited is violated after 5")
-        .contains("\nChanged definitions: Acquire (Door.tla, line 16)\n", "    5  Acquire(c = c1)");
+        .contains("\nChanged definitions: Acquire (Door.tla, line 16)\n", "    5  Acquire(c = c1)",
+            "\nViolated property: UsesAreLimited (Door.tla, line 31)\n");
     assertThat(Path.of(answer.trace())).isRegularFile();
   }
 

@@ -80,6 +80,13 @@ class CheckAfterEditTest {
   }
 
   @Test
+  void a_violated_property_is_given_with_its_file_and_line() {
+    door.replacing("Door.tla", "(holder) <= 1", "(holder) <= 0");
+    assertThat(check(Rollcall.VIOLATION))
+        .contains("is violated after 1 step\n     Violated property: MutualExclusion (Door.tla, line 32)\n");
+  }
+
+  @Test
   void a_search_that_ends_at_a_violation_does_not_show_that_an_action_is_never_taken() {
     door.replacing("Door.tla", "uses[c] > 8", "uses[c] > 7").replacing("Door.tla", "(holder) <= 1", "(holder) <= 0");
     assertThat(check(Rollcall.VIOLATION)).doesNotContain("warning");

@@ -133,7 +133,8 @@ class ProveCommandTest {
     CommandRun done = prove();
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
     assertThat(done.out()).startsWith("FAIL AnyClients: 0 of 3 properties proved")
-        .contains("TLC finds that FewHolders is violated after 1 step", "Acquire(c = c1)", "counterexample: ");
+        .contains("TLC finds that FewHolders is violated after 1 step", "Acquire(c = c1)", "counterexample: ",
+            "Violated property: FewHolders (Lock.tla, line ");
   }
 
   @Test

@@ -106,6 +106,13 @@ class SingleModuleTest {
   }
 
   @Test
+  void check_and_verify_give_the_file_and_line_of_a_violated_property() throws IOException {
+    configure("INVARIANT NotTwo");
+    expect(run("check"), 1, "Violated property: NotTwo (Ring.tla, line 11)");
+    expect(run("verify"), 1, "Violated property: NotTwo (Ring.tla, line 11)");
+  }
+
+  @Test
   void an_infinite_or_empty_model_is_refused() throws IOException {
     configure("");
     write("spec/Ring.tla", RING.replace("x < Max", "TRUE"));

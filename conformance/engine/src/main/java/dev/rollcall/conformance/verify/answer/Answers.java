@@ -115,7 +115,7 @@ public final class Answers {
     List<String> body = text.subList(1, text.size());
     // How an infinite counterexample continues is its cause, so it is never shortened.
     List<String> ending = List.of();
-    List<String> tail = new ArrayList<>();
+    List<String> tail = new ArrayList<>(violatedProperty(cause, trace));
     if (trace.isPresent() && kind != Kind.UNPROVED) {
       head.addAll(wrapped(isUndeclaredRead(trace.get()) ? extraRoundTrip(trace.get())
           : verdict + headline(trace.get(), text.get(0))));
@@ -126,7 +126,7 @@ public final class Answers {
       if (kind == Kind.VIOLATED) {
         ending = trace.get().header().notes().getOrDefault(Counterexamples.ENDING, "").indent(7).lines().toList();
       }
-      int room = MAX_LINES - head.size() - Math.min(MIN_STEPS, body.size()) - 3;
+      int room = MAX_LINES - head.size() - tail.size() - Math.min(MIN_STEPS, body.size()) - 3;
       tail.addAll(kind == Kind.DIVERGED ? divergence(trace.get(), atFault, Math.max(2, room))
           : changedGuards(trace.get()));
       tail.add("Trace: " + cause.trace());
@@ -203,6 +203,17 @@ public final class Answers {
 
   private static boolean isUndeclaredRead(Trace trace) {
     return ReplayResult.Kind.UNDECLARED_READ.name().equals(trace.header().notes().get("kind"));
+  }
+
+  /** Says where the first property that the cause violates is defined, if the specification defines it. */
+  private List<String> violatedProperty(Problem cause, Optional<Trace> trace) {
+    // Several modules may define a name such as TypeOK. A failed simulation has no module of its own.
+    List<String> modules = trace.flatMap(this::entryOf).or(() -> manifest.entry(cause.subject()))
+        .map(entry -> List.of(entry.module()))
+        .orElseGet(() -> selected.models().stream().map(Manifest.Model::module).distinct().toList());
+    return ViolatedProperty.in(List.of(cause.text())).stream().findFirst()
+        .flatMap(property -> PropertyComments.violationLine(property.name(), specDir, modules))
+        .map(Answers::wrapped).orElse(List.of());
   }
 
   /** Says why the last step of a counterexample was enabled, if an edit has changed that. */

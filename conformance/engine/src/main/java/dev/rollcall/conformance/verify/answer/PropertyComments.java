@@ -3,6 +3,8 @@ package dev.rollcall.conformance.verify.answer;
 import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.report.ReportPage.Excerpt;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Json;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -15,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
-/** Finds the comment and formula of each property in a verdict, for the HTML report. Stateless. */
+/** Finds the comment, formula and place of properties, for the HTML report and the terminal. Stateless. */
 public final class PropertyComments {
   private PropertyComments() {}
 
@@ -49,9 +51,22 @@ public final class PropertyComments {
 
   /** Returns the nearest definition of a property, in the first of the modules that has one. */
   public static Optional<Statement> statementOf(String property, Path specDir, List<String> modules) {
-    return modules.stream().flatMap(module -> ModuleFiles.of(specDir, module).stream()).distinct()
-        .flatMap(file -> ModuleFiles.definitions(file).stream()).filter(each -> each.name().equals(property))
-        .findFirst().map(each -> new Statement(each.description(), excerpt(each)));
+    return definitionOf(property, specDir, modules).map(each -> new Statement(each.description(), excerpt(each)));
+  }
+
+  /** Returns a line that says where the violated property is defined; empty if the outcome violates no definition. */
+  public static Optional<String> violationLine(Outcome outcome, TlcRun model) {
+    return outcome instanceof Outcome.Violated violated
+        ? violationLine(violated.property(), model.specDir(), List.of(model.rootModule())) : Optional.empty();
+  }
+
+  static Optional<String> violationLine(String property, Path specDir, List<String> modules) {
+    return definitionOf(property, specDir, modules)
+        .map(definition -> "Violated property: " + property + " (" + definition.place() + ")");
+  }
+
+  private static Optional<Definition> definitionOf(String property, Path specDir, List<String> modules) {
+    return modules.stream().flatMap(module -> ModuleFiles.definition(specDir, module, property).stream()).findFirst();
   }
 
   public static Excerpt excerpt(Definition definition) {
