@@ -71,6 +71,35 @@ jobs:
             **/target/failsafe-reports
           if-no-files-found: ignore
 
+  spec-diff:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      # GitHub checks out a merge of the pull request, whose first parent is the base.
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 2
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
+      - uses: actions/cache@v5
+        with:
+          path: ~/.m2/repository
+          key: maven-spec-diff-${{ hashFiles('**/pom.xml') }}
+      - uses: ./.github/actions/setup-maven
+      # Only a pull request has a reviewer.
+      - if: github.event_name == 'pull_request'
+        env:
+          BASE: HEAD^
+        run: .ci/run spec-diff
+      - if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: spec-diff
+          path: *reports
+          if-no-files-found: ignore
+
   foundationdb:
     name: ${{ matrix.step }} on FoundationDB
     runs-on: ubuntu-24.04

@@ -44,6 +44,12 @@ class CiStepsTest {
     assertThat(names(Path.of("..", workflow), "^    if: (.*)")).isEmpty();
   }
 
+  @Test
+  void a_pull_request_is_compared_with_a_base_that_the_job_has_fetched() throws IOException {
+    assertThat(names(CI, "^  spec-diff:\n((?: {4}.*\n)+)")).singleElement().asString()
+        .containsSubsequence("timeout-minutes: ", "fetch-depth: 2", "BASE: HEAD^", "run: .ci/run spec-diff");
+  }
+
   /** GitHub disables a whole workflow that has a schedule after 60 days without activity. */
   @Test
   void only_the_nightly_workflow_has_a_schedule() throws IOException {
