@@ -7,6 +7,7 @@ import dev.rollcall.conformance.model.Counterexamples;
 import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.DivergenceCause;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.model.Pin;
 import dev.rollcall.conformance.model.Scope;
 import dev.rollcall.conformance.model.SpecVariables;
@@ -114,7 +115,7 @@ public final class Answers {
     List<String> body = text.subList(1, text.size());
     // How an infinite counterexample continues is its cause, so it is never shortened.
     List<String> ending = List.of();
-    List<String> tail = new ArrayList<>();
+    List<String> tail = new ArrayList<>(violatedProperty(cause, trace));
     if (trace.isPresent() && kind != Kind.UNPROVED) {
       head.addAll(wrapped(isUndeclaredRead(trace.get()) ? extraRoundTrip(trace.get())
           : verdict + headline(trace.get(), text.get(0))));
@@ -125,7 +126,7 @@ public final class Answers {
       if (kind == Kind.VIOLATED) {
         ending = trace.get().header().notes().getOrDefault(Counterexamples.ENDING, "").indent(7).lines().toList();
       }
-      int room = MAX_LINES - head.size() - Math.min(MIN_STEPS, body.size()) - 3;
+      int room = MAX_LINES - head.size() - tail.size() - Math.min(MIN_STEPS, body.size()) - 3;
       tail.addAll(kind == Kind.DIVERGED ? divergence(trace.get(), atFault, Math.max(2, room))
           : changedGuards(trace.get()));
       tail.add("Trace: " + cause.trace());
@@ -204,8 +205,23 @@ public final class Answers {
     return ReplayResult.Kind.UNDECLARED_READ.name().equals(trace.header().notes().get("kind"));
   }
 
+  /** Says where the first property that the cause violates is defined, if the specification defines it. */
+  private List<String> violatedProperty(Problem cause, Optional<Trace> trace) {
+    // Several modules may define a name such as TypeOK. A failed simulation has no module of its own.
+    List<String> modules = trace.flatMap(this::entryOf).or(() -> manifest.entry(cause.subject()))
+        .map(entry -> List.of(entry.module()))
+        .orElseGet(() -> selected.models().stream().map(Manifest.Model::module).distinct().toList());
+    return ViolatedProperty.in(List.of(cause.text())).stream().findFirst()
+        .flatMap(property -> PropertyComments.violationLine(property.name(), specDir, modules))
+        .map(Answers::wrapped).orElse(List.of());
+  }
+
   /** Says why the last step of a counterexample was enabled, if an edit has changed that. */
   private List<String> changedGuards(Trace trace) {
+    Optional<Definition> added = ChangedGuards.newAction(trace, specDir, manifest, decisions);
+    if (added.isPresent()) {
+      return wrapped(ChangedGuards.describeNew(added.get(), trace));
+    }
     return DivergenceCause.guardLines("Changed guard, true before step " + trace.steps(),
         ChangedGuards.ofLastStep(trace, specDir, manifest, decisions)).stream()
         .flatMap(line -> line.startsWith(INDENT) ? Stream.of(cut(line)) : wrapped(line).stream()).toList();
