@@ -41,6 +41,11 @@ class TutorialTest {
       sed -i.page 's/MaxViewNumber = 3/MaxViewNumber = 2/; s/MaxTerm = 2/MaxTerm = 1/; s/, "partition"//' tla/Quick.cfg
       rm tla/Quick.cfg.page
       """;
+  /** Runs {@link WithdrawnVoteJournal} on the classes that the scripts compiled last. */
+  private static final String VALIDATE = """
+      classes=$(ls -td target/classes-* | grep -v engine | head -n 1):$(ls -d target/classes-engine-*)
+      '%s/bin/java' -cp "$classes:$(<conformance/lab/target/classpath):%s/conformance/lab/target/test-classes" %s
+      """.formatted(System.getProperty("java.home"), ROOT, WithdrawnVoteJournal.class.getName());
 
   @TempDir
   private Path clone;
@@ -51,6 +56,7 @@ class TutorialTest {
     run(CLONE, "");
     followPage("docs/changing-the-specification.md");
     followPage("conformance/add-an-action.md");
+    assertThat(run(VALIDATE, "")).contains("accepted up to WithdrawVote");
   }
 
   private void followPage(String page) throws IOException, InterruptedException {
