@@ -106,8 +106,13 @@ public sealed interface Event {
     }
   }
 
-  /** The future of {@code join} has succeeded. The samples were taken before the call and after the completion. */
-  record JoinSucceeded(Source source, MembershipView view, NodeSample before, NodeSample after) implements Event {
+  /**
+   * The future of {@code join} has succeeded. The samples were taken before the call and after the completion.
+   *
+   * @param isLeaveCancelled whether a leave was cancelled between the two samples
+   */
+  record JoinSucceeded(Source source, MembershipView view, boolean isLeaveCancelled, NodeSample before,
+      NodeSample after) implements Event {
     @Override
     public String toString() {
       return source + "'s join() returns view " + view.number() + " of " + view.members() + describe(before, after);
@@ -255,6 +260,10 @@ public sealed interface Event {
     /** The {@code leaseRegained} callback was invoked. */
     LEASE_REGAINED,
     ASKED_TO_LEAVE,
+    /** After a request, the store has the Leaving node as Active again. Its leave's future has not failed yet. */
+    ACTIVE_AGAIN,
+    /** A request has cancelled the latest leave, whose future has failed. The member is not closed or evicted. */
+    LEAVE_CANCELLED,
     /** An operator has asked the member to leave. */
     EVICTED,
     /**

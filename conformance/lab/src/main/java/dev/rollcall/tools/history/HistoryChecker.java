@@ -150,13 +150,18 @@ public final class HistoryChecker {
         member.isLeaving = true;
         member.askedToLeaveAt = position;
       }
+      case LEAVE_CANCELLED -> {
+        member.hasCalledLeave = false;
+        member.isLeaving = false;
+        member.isLeaveOverdue = false;
+      }
       case LEAVE_OVERDUE -> {
         member.isLeaveOverdue = true;
         member.leaveOverdueAt = position;
         placedAt(event.source()).forEach(overdueStarts::add);
       }
       case OVERLAP_GRANTED -> member.isOverlapGranted = true;
-      case ASKED_TO_JOIN -> member.hasCalledLeave = false;
+      case ASKED_TO_JOIN, ACTIVE_AGAIN -> member.hasCalledLeave = false;
       case JOINED -> {
         member.isLeaving = false;
         member.isLeaveOverdue = false;

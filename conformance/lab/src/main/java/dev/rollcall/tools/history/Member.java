@@ -18,9 +18,9 @@ final class Member {
   int expiredAt;
   boolean isLossReported;
   boolean isLossReportDue;
-  /** From a call of {@code leave} until the next call of {@code join}. */
+  /** From a call of {@code leave} until the node is Active again, or until the next call of {@code join}. */
   boolean hasCalledLeave;
-  /** From a call of {@code leave} until a later join has completed. */
+  /** From a call of {@code leave} until it is cancelled, or until a later join has completed. */
   boolean isLeaving;
   boolean isLeaveOverdue;
   int leaveOverdueAt;

@@ -28,6 +28,7 @@ public final class MembershipRequests {
   private final LongSupplier incarnation;
   private final BooleanSupplier hasLease;
   private final AtomicInteger joins = new AtomicInteger();
+  private final AtomicInteger cancelledLeaves = new AtomicInteger();
   private volatile Predicate<Throwable> isOfStore = failure -> false;
 
   /**
@@ -51,14 +52,21 @@ public final class MembershipRequests {
 
   public CompletableFuture<MembershipView> join(Supplier<CompletableFuture<MembershipView>> call) {
     joins.incrementAndGet();
+    int cancelledBefore = cancelledLeaves.get();
     return record("join()", call, isOfStore.or(IllegalStateException.class::isInstance),
-        (view, before, after) -> new Event.JoinSucceeded(source, view, before, after));
+        (view, before, after) -> new Event.JoinSucceeded(source, view, cancelledLeaves.get() > cancelledBefore, before,
+            after));
   }
 
   public CompletableFuture<Void> leave(Supplier<CompletableFuture<Void>> call) {
     int joinsBefore = joins.get();
     return record("leave()", call, CancellationException.class::isInstance,
         (none, before, after) -> new Event.LeaveSucceeded(source, joins.get() > joinsBefore, before, after));
+  }
+
+  /** Allows a pending join to succeed in the view that the node has not left. */
+  public void leaveCancelled() {
+    cancelledLeaves.incrementAndGet();
   }
 
   public CompletableFuture<Void> resign(Supplier<CompletableFuture<Void>> call) {

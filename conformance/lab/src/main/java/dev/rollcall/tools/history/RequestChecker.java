@@ -134,14 +134,17 @@ final class RequestChecker {
     }
   }
 
-  /** The store may have a later view by now, even one without the node. A leave in progress must complete first. */
+  /**
+   * The store may have a later view by now, even one without the node. A leave in progress must complete first, unless
+   * it is cancelled.
+   */
   private static boolean hasJoined(Event.JoinSucceeded join) {
     NodeSample before = join.before();
     NodeSample now = join.after();
     long number = join.view().number();
     boolean mayBeOwn = now.isOwn() || (!join.source().isExact() && now.ownIncarnation() == 0);
     boolean wasStored = number < now.viewNumber() || (number == now.viewNumber() && now.state().isMember() && mayBeOwn);
-    boolean wasLeaving = before.isOwn() && before.state() == NodeState.LEAVING;
+    boolean wasLeaving = before.isOwn() && before.state() == NodeState.LEAVING && !join.isLeaveCancelled();
     return join.view().contains(join.source().node()) && wasStored && (!wasLeaving || number > before.viewNumber());
   }
 

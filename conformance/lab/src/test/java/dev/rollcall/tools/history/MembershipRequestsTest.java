@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the rules for the futures of join, leave and the primary's resign, and each exception to a rule. */
 class MembershipRequestsTest extends HistoryFixture {
@@ -48,8 +49,15 @@ class MembershipRequestsTest extends HistoryFixture {
       """)
   void a_join_returns_a_stored_view_with_this_process(String when, NodeState before, long number, String member,
       NodeState now, long own, boolean isExact, boolean isTrue) {
-    judge(new Event.JoinSucceeded(new Source(N1.node(), 0, isExact), view(number, member),
+    judge(new Event.JoinSucceeded(new Source(N1.node(), 0, isExact), view(number, member), false,
         new NodeSample(4, before, 6, 0, 6, true), new NodeSample(5, now, 7, 0, own, true)), isTrue);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_join_during_a_leave_returns_the_same_view_only_if_the_leave_is_cancelled(boolean isCancelled) {
+    judge(new Event.JoinSucceeded(N1, view(4, "n1"), isCancelled, new NodeSample(4, NodeState.LEAVING, 6, 0, 6, true),
+        new NodeSample(4, NodeState.ACTIVE, 6, 0, 6, true)), isCancelled);
   }
 
   @ParameterizedTest(name = "{0}")

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /** One node of a {@link Fleet}, with its machine and its current process, if any. Not thread-safe. */
@@ -113,19 +114,19 @@ public final class FleetMember {
     request(this::rejoin);
   }
 
-  /** Returns whether the latest membership request to the process was to leave. */
+  /** Returns whether the latest membership request to the process was to leave, and has not been cancelled. */
   public boolean isAskedToLeave() {
-    return askedToLeave;
+    return askedToLeave && !process.isCancelled(left);
   }
 
   /** Returns whether the process will remain a member: no leave or close is requested or in progress. */
   public boolean stays() {
-    return process != null && !process.isAskedToClose() && !askedToLeave && (left == null || left.isDone());
+    return process != null && !process.isAskedToClose() && !isAskedToLeave() && (left == null || left.isDone());
   }
 
   /** Returns whether the process was asked to leave, and has left. */
   public boolean hasLeft() {
-    return askedToLeave && left.isDone();
+    return askedToLeave && left.state() == Future.State.SUCCESS;
   }
 
   /** Closes the member on a thread of the application. The process then exits, and the future completes. */
