@@ -254,8 +254,12 @@ public final class Summary {
 
   private TextTable simulations() {
     TextTable table = new TextTable().texts("Simulation").numbers("schedules", "states", "time").texts("");
-    verdict.simulations().forEach(row -> table.row(marked(row.passed(), row.name()), row.schedules(), row.states(),
-        time(row.name(), row.seconds()), row.note()));
+    for (Verdict.SimulationRow row : verdict.simulations()) {
+      table.row(marked(row.passed(), row.name()), row.schedules(), row.states(), time(row.name(), row.seconds()),
+          row.note());
+      row.requests().forEach(
+          (action, times) -> table.row(NOTE + "random schedules performed " + action + " " + count(times, "time")));
+    }
     return table;
   }
 

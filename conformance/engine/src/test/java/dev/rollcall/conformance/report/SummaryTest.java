@@ -152,4 +152,12 @@ class SummaryTest {
         List.of(), List.of("model Small: Safe is violated after 2 steps"), false, List.of(), 2);
     assertThat(print(verdict)).containsSubsequence("FAIL Safe", "--   Sound", "not established").doesNotContain("?");
   }
+
+  @Test
+  void only_the_details_say_how_often_each_request_was_performed() {
+    Verdict verdict = Verdicts.verified().withSimulations(
+        List.of(new Verdict.SimulationRow("members", true, 1, 1, 1, "", Map.of("Resign", 12L, "Greet", 0L))));
+    assertThat(print(verdict)).containsSubsequence("performed Greet 0 times", "performed Resign 12 times");
+    assertThat(brief(verdict)).doesNotContain("Resign");
+  }
 }
