@@ -56,11 +56,19 @@ public interface SimulationStage {
    * @param missed for each witness that was not reached, the first step that was not taken. If the trace directory has
    *     a file {@code missed-by-STAGE.txt}, it must explain each such witness in a line {@code WITNESS: REASON}
    * @param taken the actions that the implementation took while it followed the witnesses
+   * @param otherFailures a short message for each further failure that {@code failure} names
    */
-  record Result(Verdict.SimulationRow row, Optional<String> failure, Map<String, String> missed, Set<String> taken) {
+  record Result(Verdict.SimulationRow row, Optional<String> failure, Map<String, String> missed, Set<String> taken,
+      List<String> otherFailures) {
     public Result {
+      otherFailures = List.copyOf(otherFailures);
       missed = Map.copyOf(missed);
       taken = Set.copyOf(taken);
+    }
+
+    /** Creates a result with at most one failure. */
+    public Result(Verdict.SimulationRow row, Optional<String> failure, Map<String, String> missed, Set<String> taken) {
+      this(row, failure, missed, taken, List.of());
     }
 
     /** Creates the result of a stage that does not observe actions. */

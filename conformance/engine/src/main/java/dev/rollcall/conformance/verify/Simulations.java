@@ -25,6 +25,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs the {@link SimulationStage}s of a {@link Verification}, and caches their passes. Not thread-safe. */
 final class Simulations {
@@ -74,7 +75,10 @@ final class Simulations {
         : stage.run(options, witnesses, jobs -> progress.apply(stage.name(), jobs));
     verdict.addSimulation(result.row(), cached.isPresent());
     if (result.failure().isPresent()) {
-      problems.add(Problem.Kind.DIVERGED.of(stage.name(), stage.name() + ": " + result.failure().get()));
+      // Add them in one call, because a fail-fast run accepts no problem after the first call.
+      problems.add(Problem.Kind.DIVERGED.of(stage.name(),
+          Stream.concat(result.failure().stream(), result.otherFailures().stream())
+              .map(failure -> stage.name() + ": " + failure).toList()));
       return;
     }
     // The key covers every file in the spec's directory, and not only the watched inputs.
