@@ -350,6 +350,7 @@ public final class SimulateCommand implements Callable<Integer> {
     double seconds = (System.nanoTime() - began) / 1e9;
     TextTable table = new TextTable().texts("fault or request").numbers("happened");
     new TreeMap<>(runs.happened()).forEach(table::row);
+    runs.requests().forEach((action, times) -> table.row(action + " performed", times));
     table.lines().forEach(System.out::println);
     FailedSchedules failed = new FailedSchedules(actions, guard.asArguments(), out.directory());
     int explained = 0;

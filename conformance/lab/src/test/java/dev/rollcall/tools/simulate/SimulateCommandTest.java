@@ -33,7 +33,8 @@ class SimulateCommandTest {
   void the_summary_counts_the_injected_faults() {
     CommandRun run = simulate("--seeds 5 --faults HangReads=8");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
-    assertThat(run.out()).contains("fault or request", "NodeCrash", "FailReads", "HangReads",
+    assertThat(run.out()).contains("fault or request", "NodeCrash", "FailReads", "HangReads", "Request",
+        "PrimaryResign performed",
         "ok   0 of 5 schedules failed; ", "times faster than real time");
   }
 

@@ -3,6 +3,7 @@ package dev.rollcall.tools.simulate.cluster;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.RequestedAction;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +27,12 @@ public record ActionRequest(String action, Optional<NodeId> target) {
       throw new IllegalArgumentException(text);
     }
     return request;
+  }
+
+  /** Returns the actions of the protocol that members take on request. */
+  public static List<RequestedAction> actionsOf(Protocol protocol) {
+    return protocol.actions().stream().filter(RequestedAction.class::isInstance).map(RequestedAction.class::cast)
+        .toList();
   }
 
   /** Returns the action that serves this request, if the protocol has one. */

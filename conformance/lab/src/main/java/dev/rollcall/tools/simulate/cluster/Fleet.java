@@ -59,6 +59,7 @@ public final class Fleet {
   private final FleetElections elections = new FleetElections(this);
   private final List<Runnable> afterEachRun = new ArrayList<>();
   private final Map<InjectedFault, Long> injectedFaults = new EnumMap<>(InjectedFault.class);
+  private final Map<String, Long> performed = new HashMap<>();
   private final Set<BuilderOption> defaults = EnumSet.noneOf(BuilderOption.class);
   private BiConsumer<FleetMember, String> afterEachStep = (member, action) -> {};
   private BiConsumer<FleetMember, FaultyStore.Change> afterEachCommit = (member, change) -> {};
@@ -395,7 +396,13 @@ public final class Fleet {
   }
 
   void onStep(FleetMember member, String action) {
+    performed.merge(action, 1L, Long::sum);
     afterEachStep.accept(member, action);
+  }
+
+  /** Returns how often members have performed the action. Those that keep the default metrics report no step. */
+  public long countPerformed(String action) {
+    return performed.getOrDefault(action, 0L);
   }
 
   /** Registers a callback for each commit that wrote data and was confirmed. Requires {@link #trackWatches}. */

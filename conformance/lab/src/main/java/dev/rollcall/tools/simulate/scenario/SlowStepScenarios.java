@@ -91,7 +91,10 @@ final class SlowStepScenarios extends ClusterScript {
     await(primaryAmong(tested.isCutOff ? others : all), RECOVERY);
   }
 
-  /** Starts the members, and makes one of them want to take the action. A request needs no entry here. */
+  /**
+   * Starts the members, and makes one of them want to take the action. A request needs an entry only if n1, the primary
+   * of three Active members, would refuse it.
+   */
   private void trigger(String action) {
     if (action.equals("PrimaryStepDown")) {
       run().fleet().network().enableProbes();

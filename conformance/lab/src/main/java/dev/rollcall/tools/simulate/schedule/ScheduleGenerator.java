@@ -13,7 +13,10 @@ import static dev.rollcall.tools.simulate.schedule.ScheduledAction.NODE_START;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.RequestedAction;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.simulate.cluster.ActionRequest;
 import dev.rollcall.tools.simulate.cluster.BuilderOption;
 import dev.rollcall.tools.simulate.cluster.CloseCallers.Caller;
 import dev.rollcall.tools.simulate.cluster.UnreadableKeys;
@@ -44,20 +47,23 @@ public final class ScheduleGenerator {
       ScheduledAction.STEP_CLOCK, ScheduledAction.NODE_CLOSE);
 
   /**
-   * The relative frequencies of API calls and callback faults. These are drawn last, so that they can be placed just
-   * before the other faults.
+   * The relative frequencies of API calls and callback faults. These are drawn after the other faults, so that they
+   * can be placed just before those.
    */
   private static final Map<ScheduledAction, Double> APPLICATION_RATES = Map.of(ScheduledAction.CALL_API, 5.0,
       ScheduledAction.SLOW_CALLBACKS, 1.0, ScheduledAction.FAIL_CALLBACKS, 1.0, ScheduledAction.REENTER_CALLBACKS, 1.0,
       ScheduledAction.HANG_STARTS, 1.0, ScheduledAction.FAIL_WORKERS, 1.0);
 
-  /** {@link #RATES} plus random API calls and faulty callbacks. */
-  public static final Map<ScheduledAction, Double> WITH_APPLICATIONS = Stream.of(RATES, APPLICATION_RATES)
+  /** {@link #RATES} plus random API calls, faulty callbacks, and requests for each {@link RequestedAction}. */
+  public static final Map<ScheduledAction, Double> WITH_APPLICATIONS = Stream
+      .of(RATES, APPLICATION_RATES, Map.of(ScheduledAction.REQUEST, 1.0))
       .flatMap(rates -> rates.entrySet().stream())
       .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private static final List<Caller> CALLERS = List.of(Caller.values());
   private static final int MAX_FAULTS_PER_MINUTE = 8;
+  /** How often each action is requested if {@link ScheduledAction#REQUEST} has the rate 1. */
+  private static final int REQUESTS_PER_MINUTE = 2;
   private static final int MAX_UNREADABLE_KINDS = 6;
   /** The maximum drift of one clock, chosen so that no pair of clocks exceeds the default {@code maxDrift}. */
   private static final double DRIFT = 0.004;
@@ -66,9 +72,16 @@ public final class ScheduleGenerator {
   private final Duration lasts;
   private final Map<ScheduledAction, Double> rates;
   private final Map<ScheduledAction, Double> applicationRates;
+  private final List<RequestedAction> requested;
+  private final long requestsPerAction;
 
   /** @param rates relative frequencies like {@link #RATES}; an action without a rate is never drawn */
   public ScheduleGenerator(int nodes, Duration lasts, Map<ScheduledAction, Double> rates) {
+    this(nodes, lasts, rates, Protocol.standard());
+  }
+
+  /** Creates a generator that draws the requests of the given protocol. */
+  public ScheduleGenerator(int nodes, Duration lasts, Map<ScheduledAction, Double> rates, Protocol protocol) {
     this.nodes = nodes;
     this.lasts = lasts;
     this.rates = new EnumMap<>(rates);
@@ -76,6 +89,11 @@ public final class ScheduleGenerator {
     this.applicationRates = new TreeMap<>(this.rates);
     this.applicationRates.keySet().retainAll(ScheduledAction.OF_APPLICATIONS);
     this.rates.keySet().removeAll(ScheduledAction.OF_APPLICATIONS);
+    this.rates.remove(ScheduledAction.REQUEST);
+    this.requested = ActionRequest.actionsOf(protocol);
+    this.requestsPerAction =
+        (long) Math
+            .ceil(rates.getOrDefault(ScheduledAction.REQUEST, 0.0) * REQUESTS_PER_MINUTE * lasts.toSeconds() / 60);
   }
 
   public Schedule generate(long seed) {
@@ -93,8 +111,21 @@ public final class ScheduleGenerator {
     for (int left = 1 + max / 4; left > 0 && !applicationRates.isEmpty(); left--) {
       draw.fault(draw.near(faults), applicationRates);
     }
-    return withLatency(new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries)
-        .withDefaults(defaults(seed)).withoutHiddenSuspensions());
+    Schedule schedule = new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries)
+        .withDefaults(defaults(seed)).withoutHiddenSuspensions();
+    return withLatency(withRequests(schedule, draw.random));
+  }
+
+  /** Requests are drawn after all other entries, so that a new action changes none of those. */
+  private Schedule withRequests(Schedule schedule, SplittableRandom random) {
+    RandomRequests requests = new RandomRequests(schedule, random, !applicationRates.isEmpty());
+    List<Entry> entries = new ArrayList<>(schedule.entries());
+    for (RequestedAction action : requested) {
+      for (long left = requestsPerAction; left > 0; left--) {
+        entries.addAll(requests.draw(action));
+      }
+    }
+    return schedule.with(entries);
   }
 
   /** Draws the options that members leave at their defaults. Those through which the checks see a member are rare. */
@@ -124,8 +155,11 @@ public final class ScheduleGenerator {
         .map(roundTrip -> new Latency(roundTrip, readVersion)).toList());
   }
 
-  /** Returns the schedule entries for one random fault that begins at the given time. */
+  /** Returns the schedule entries for one random fault that begins at the given time, if any fault has a rate. */
   List<Entry> randomFault(SplittableRandom random, Duration near) {
+    if (rates.isEmpty() && applicationRates.isEmpty()) {
+      return List.of();
+    }
     Draw draw = new Draw(random.nextLong());
     draw.fault(near, rates.isEmpty() || (!applicationRates.isEmpty() && random.nextInt(4) == 0) ? applicationRates
         : rates);

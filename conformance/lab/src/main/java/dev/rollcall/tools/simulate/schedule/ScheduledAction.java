@@ -103,7 +103,10 @@ public enum ScheduledAction {
   RESIGN(0, Argument.ELECTION),
   /** Asks the primary to resign. */
   PRIMARY_RESIGN(0),
-  /** Asks the member to take any {@code RequestedAction}. A refusal is ignored. */
+  /**
+   * Asks the member to take any {@code RequestedAction}. A refusal is ignored. The rate does not compete with other
+   * rates: at 1, which {@code simulate} uses by default, each such action is requested twice a minute.
+   */
   REQUEST(0, Argument.REQUEST),
   /**
    * Makes random calls on a few actors and elections, and cancels some of them. Random processes then make the same

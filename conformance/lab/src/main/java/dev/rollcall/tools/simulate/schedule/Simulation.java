@@ -14,6 +14,7 @@ import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.text.Durations;
 import dev.rollcall.tools.history.Guarantee;
+import dev.rollcall.tools.simulate.cluster.ActionRequest;
 import dev.rollcall.tools.simulate.cluster.DecisionChecks;
 import dev.rollcall.tools.simulate.cluster.FairnessCheck;
 import dev.rollcall.tools.simulate.cluster.Fleet;
@@ -67,6 +68,7 @@ public final class Simulation {
       InjectedFault.FAIL_WORKERS, InjectedFault.HANG_STARTS, InjectedFault.SLOW_CALLBACKS);
 
   private final Schedule schedule;
+  private final MemberBuild build;
   private final MembershipConfig config;
   private final MemberSettings settings;
   private final VirtualTime time = new VirtualTime();
@@ -100,6 +102,7 @@ public final class Simulation {
    */
   public Simulation(Schedule schedule, MemberBuild build, boolean recordsTimeline) {
     this.schedule = schedule;
+    this.build = build;
     this.recordsTimeline = recordsTimeline;
     this.config = schedule.config();
     this.timeline = new Timeline(time, config.failureTimeout());
@@ -249,8 +252,11 @@ public final class Simulation {
       violations.add(new Violation(time.now(), Guarantee.RECOVERY, recovery.toString()));
     }
     fleet.injectedFaults().forEach((fault, count) -> done.merge(ScheduledAction.of(fault), count, Long::sum));
-    return new SimulationResult(schedule, violations, recovery, done, idle, invariants.checked(), clients.refused(),
-        time.now(), recordsTimeline ? timeline.lines : List.of(), states);
+    Map<String, Long> requests = new TreeMap<>();
+    ActionRequest.actionsOf(build.protocol())
+        .forEach(action -> requests.put(action.name(), fleet.countPerformed(action.name())));
+    return new SimulationResult(schedule, violations, recovery, done, requests, idle, invariants.checked(),
+        clients.refused(), time.now(), recordsTimeline ? timeline.lines : List.of(), states);
   }
 
   /** Periodically runs the store's consistency check (the doctor), which must find no defect under any fault. */

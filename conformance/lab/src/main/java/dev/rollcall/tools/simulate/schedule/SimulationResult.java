@@ -1,5 +1,6 @@
 package dev.rollcall.tools.simulate.schedule;
 
+import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.Violation;
 import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
  * @param violations the failed checks; empty if the run passed
  * @param recovery how long the survivors took to recover
  * @param happened how often each fault or request occurred
+ * @param requests how often each {@code RequestedAction} was performed; see {@link Fleet#countPerformed}
  * @param idle the number of entries that did not apply
  * @param checked the number of states in which the safety properties were checked
  * @param refused the number of writes rejected because of a stale fence
@@ -25,7 +27,7 @@ import java.util.stream.Collectors;
  */
 public record SimulationResult(
     Schedule schedule, List<Violation> violations, Recovery recovery,
-    Map<ScheduledAction, Long> happened, int idle, long checked,
+    Map<ScheduledAction, Long> happened, Map<String, Long> requests, int idle, long checked,
     long refused, Duration simulated, List<String> timeline, Set<Long> states) {
 
   public SimulationResult {

@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,6 +34,7 @@ public final class SimulationRuns {
   private final List<SimulationResult> failures = new ArrayList<>();
   private final Map<ScheduledAction, Long> happened = new EnumMap<>(ScheduledAction.class);
   private final Map<ScheduledAction, Integer> scheduled = new EnumMap<>(ScheduledAction.class);
+  private final Map<String, Long> requests = new TreeMap<>();
   private Duration simulated = Duration.ZERO;
   private long checked;
   private long refused;
@@ -91,6 +93,7 @@ public final class SimulationRuns {
       failures.add(result);
     }
     result.happened().forEach((action, count) -> happened.merge(action, count, Long::sum));
+    result.requests().forEach((action, count) -> requests.merge(action, count, Long::sum));
     result.schedule().entries().forEach(entry -> scheduled.merge(entry.action(), 1, Integer::sum));
     simulated = simulated.plus(result.simulated());
     checked += result.checked();
@@ -112,6 +115,11 @@ public final class SimulationRuns {
   /** Returns how often each fault and request happened. */
   public synchronized Map<ScheduledAction, Long> happened() {
     return Map.copyOf(happened);
+  }
+
+  /** Returns how often each {@code RequestedAction} was performed. */
+  public synchronized Map<String, Long> requests() {
+    return new TreeMap<>(requests);
   }
 
   /** Returns the actions that were scheduled many times but never took effect. */

@@ -127,6 +127,7 @@ class FleetApplicationsTest {
 
     assertThat(with.entries()).anyMatch(entry -> entry.action() == ScheduledAction.CALL_API)
         .filteredOn(entry -> !ScheduledAction.OF_APPLICATIONS.contains(entry.action()))
+        .filteredOn(entry -> entry.action() != ScheduledAction.REQUEST)
         .isEqualTo(new ScheduleGenerator(5, LASTS, ScheduleGenerator.RATES).generate(1).entries());
   }
 }
