@@ -125,6 +125,9 @@ public final class MembersStage implements SimulationStage {
     }
   }
 
+  /** @param otherScenarios the further scenarios that failed, of which the text names the first few */
+  private record Failure(String text, List<Outcome> otherScenarios) {}
+
   @Override
   public String name() {
     return "members";
@@ -172,7 +175,8 @@ public final class MembersStage implements SimulationStage {
   Result run(VerifyOptions options, List<Trace> traces, Map<String, Schedule> lasting, int seeds,
       IntFunction<Progress> progress) throws IOException {
     long began = System.nanoTime();
-    List<Supplier<Run>> jobs = new ArrayList<>(randomRuns(seeds));
+    List<Supplier<Run>> random = randomRuns(seeds);
+    List<Supplier<Run>> jobs = new ArrayList<>(random);
     IntStream.rangeClosed(1, testsUpperLayers ? seeds / SEEDS_PER_WORKER_SCHEDULE : 0).forEach(seed -> {
       jobs.add(() -> run("an outage of workers, seed " + seed, WorkerSchedules.outage(seed), false));
       jobs.add(() -> run("a leave during starts, seed " + seed, WorkerSchedules.leave(seed), false));
@@ -183,7 +187,7 @@ public final class MembersStage implements SimulationStage {
     List<Run> runs;
     List<GuaranteeScenario> scenarios = scenarios(seeds, options);
     List<Outcome> played;
-    Optional<String> failure;
+    Optional<Failure> failure;
     try (Progress shown = progress.apply(scenarios.size() + jobs.size() + 1)) {
       played = play(scenarios, seeds, options, shown);
       runs = SimulationRuns.inParallel(SimulationRuns.THREADS_PER_PROCESSOR * options.threads(), jobs,
@@ -197,15 +201,22 @@ public final class MembersStage implements SimulationStage {
     String note = (traces.isEmpty() ? "" : reached + " of " + count(traces.size(), "witness") + " reached; ")
         + count(runs.stream().filter(run -> run.journal().isPresent()).count(), "journal")
         + (scenarios.isEmpty() ? "" : "; " + count(scenarios.size(), "scenario"));
+    Map<String, Long> requests = new TreeMap<>();
+    runs.subList(0, random.size())
+        .forEach(run -> run.result().requests().forEach((action, times) -> requests.merge(action, times, Long::sum)));
     return new Result(new Verdict.SimulationRow(name(), failure.isEmpty(), runs.size(),
-        runs.stream().mapToLong(run -> run.result().checked()).sum(), (System.nanoTime() - began) / 1e9, note),
-        failure, missed, runs.stream().flatMap(run -> run.taken().stream()).collect(Collectors.toSet()));
+        runs.stream().mapToLong(run -> run.result().checked()).sum(), (System.nanoTime() - began) / 1e9, note,
+        requests),
+        failure.map(Failure::text), missed,
+        runs.stream().flatMap(run -> run.taken().stream()).collect(Collectors.toSet()),
+        failure.stream().flatMap(found -> found.otherScenarios().stream()).limit(MAX_OTHER_SCENARIOS)
+            .map(outcome -> outcome.summary(options.command())).toList());
   }
 
   private List<Supplier<Run>> randomRuns(int seeds) {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.WITH_APPLICATIONS);
     ScheduleGenerator.OPT_IN.forEach(action -> rates.put(action, 1.0));
-    ScheduleGenerator generator = new ScheduleGenerator(NODES, LASTS, rates);
+    ScheduleGenerator generator = new ScheduleGenerator(NODES, LASTS, rates, build.protocol());
     IntPredicate keepsJournal = seed -> seed % JOURNAL_INTERVAL == 0;
     return IntStream.rangeClosed(1, seeds).filter(seed -> testsUpperLayers || keepsJournal.test(seed))
         .<Supplier<Run>>mapToObj(seed -> () -> run("seed " + seed, generator.generate(seed), keepsJournal.test(seed)))
@@ -230,7 +241,7 @@ public final class MembersStage implements SimulationStage {
    * Describes one failure in full, and the others in one line. Prefers a scenario, which is easier to read, unless a
    * schedule violates a headline property, or the scenario names no violated rule.
    */
-  private Optional<String> findFailure(List<Outcome> played, List<Run> runs, VerifyOptions options, Progress shown)
+  private Optional<Failure> findFailure(List<Outcome> played, List<Run> runs, VerifyOptions options, Progress shown)
       throws IOException {
     List<Outcome> scenarios = played.stream().filter(outcome -> outcome.failure().isPresent())
         .sorted(Comparator.<Outcome>comparingInt(outcome -> rank(ruleOf(outcome))).thenComparing(Outcome.REPORT_ORDER))
@@ -242,12 +253,14 @@ public final class MembersStage implements SimulationStage {
             .thenComparingInt(run -> run.schedule().entries().size()));
     if (schedule.isPresent()) {
       shown.at(RESULTS, "show a violation, minimizing its schedule");
-      return Optional.of(explain(schedule.get(), options) + others(first(schedule.get()).promise(), scenarios, runs));
+      return Optional.of(new Failure(
+          explain(schedule.get(), options) + others(first(schedule.get()).promise(), scenarios, runs), scenarios));
     } else if (scenarios.isEmpty()) {
-      return validate(runs, options, shown);
+      return validate(runs, options, shown).map(text -> new Failure(text, List.of()));
     }
-    return Optional.of(scenarios.get(0).report(options.command())
-        + others(ruleOf(scenarios.get(0)), scenarios.subList(1, scenarios.size()), runs));
+    List<Outcome> rest = scenarios.subList(1, scenarios.size());
+    return Optional.of(
+        new Failure(scenarios.get(0).report(options.command()) + others(ruleOf(scenarios.get(0)), rest, runs), rest));
   }
 
   /** Returns the name of the violated rule; empty if only the script failed. */

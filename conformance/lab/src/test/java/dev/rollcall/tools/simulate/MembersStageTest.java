@@ -37,6 +37,7 @@ import dev.rollcall.tools.simulate.schedule.LastingFaults;
 import dev.rollcall.tools.simulate.schedule.Schedule;
 import dev.rollcall.tools.simulate.schedule.ScheduleFile;
 import dev.rollcall.tools.simulate.schedule.ScheduleGenerator;
+import dev.rollcall.tools.simulate.schedule.ScheduledAction;
 import dev.rollcall.tools.simulate.schedule.Simulation;
 import dev.rollcall.tools.simulate.schedule.WitnessSchedule;
 import java.io.IOException;
@@ -187,6 +188,14 @@ class MembersStageTest {
   }
 
   @Test
+  void the_row_says_how_often_random_schedules_performed_each_request() throws IOException {
+    SimulationStage.Result result = new MembersStage().run(options(), List.of(), Map.of(), 2, jobs -> Progress.NONE);
+
+    assertThat(result.failure()).isEmpty();
+    assertThat(result.row().requests().get("PrimaryResign")).isPositive();
+  }
+
+  @Test
   void a_primary_that_ignores_its_lease_is_reported_with_a_schedule_that_repeats_the_failure() throws IOException {
     MemberBuild faulty = Builds.answering("isPrimary", real -> none -> real.state().get().believesPrimary());
 
@@ -225,7 +234,7 @@ class MembersStageTest {
 
   @Test
   @Tag("slow")
-  void a_failed_script_fails_the_stage_and_the_other_scenarios_get_one_line() throws IOException {
+  void a_failed_script_fails_the_stage_and_each_other_named_scenario_has_its_message() throws IOException {
     // A false success would violate a guarantee. Only a script notices that this future never completes.
     MemberBuild neverResigns = Builds.answering("resign", real -> none -> new CompletableFuture<>());
 
@@ -235,6 +244,11 @@ class MembersStageTest {
     assertThat(result.row().passed()).isFalse();
     assertThat(result.failure().orElseThrow()).containsOnlyOnce("Repeat with: rollcall simulate --scenario")
         .contains("n1 calls resign()").doesNotContain("violated").containsPattern("\nOther failed scenarios: .+\\z");
+    String[] named = result.failure().orElseThrow()
+        .replaceFirst("(?s).*Other failed scenarios: (.+) and \\d+ more\\.", "$1").split(", ");
+    assertThat(result.otherFailures()).zipSatisfy(List.of(named), (message, name) -> assertThat(message)
+        .containsSubsequence(" in the scenario " + name, "\nat ",
+            "\nRepeat with: rollcall simulate --scenario " + name));
   }
 
   @Test
@@ -251,6 +265,7 @@ class MembersStageTest {
 
     assertThat(result.failure().orElseThrow()).startsWith("FairStepsAreTaken is violated")
         .contains("SendHeartbeat(", "Its node is Leaving", "Other failed scenarios: ");
+    assertThat(result.otherFailures()).isNotEmpty();
   }
 
   @Test
@@ -294,8 +309,10 @@ class MembersStageTest {
 
   @Test
   void an_observer_that_stops_following_the_store_is_reported() {
-    Schedule schedule =
-        new ScheduleGenerator(4, Duration.ofSeconds(60), ScheduleGenerator.WITH_APPLICATIONS).generate(3);
+    // Without requests, a new action cannot change which processes draw an observer.
+    Map<ScheduledAction, Double> rates = new TreeMap<>(ScheduleGenerator.WITH_APPLICATIONS);
+    rates.remove(ScheduledAction.REQUEST);
+    Schedule schedule = new ScheduleGenerator(4, Duration.ofSeconds(60), rates).generate(3);
     Simulation simulation = new Simulation(schedule, MemberActions.STANDARD, false);
     Fleet fleet = simulation.fleet();
     fleet.afterEachRun(() -> fleet.members().stream().filter(FleetMember::isRunning)

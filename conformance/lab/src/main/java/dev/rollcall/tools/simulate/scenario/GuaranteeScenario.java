@@ -52,9 +52,18 @@ public final class GuaranteeScenario {
 
     /** Describes a failed run in full. The last line repeats the run. */
     public String report(String command) {
-      ScenarioFailure found = failure.orElseThrow();
       return String.join("\n", headline(), "The timeline; * is a fault or a call:", String.join("\n", timeline),
-          "at " + VirtualTime.seconds(found.at()) + " s: " + found.details(), repetition(command));
+          observation(), repetition(command));
+    }
+
+    /** Describes a failed run without its timeline. */
+    public String summary(String command) {
+      return String.join("\n", headline(), observation(), repetition(command));
+    }
+
+    private String observation() {
+      ScenarioFailure found = failure.orElseThrow();
+      return "at " + VirtualTime.seconds(found.at()) + " s: " + found.details();
     }
 
     /** Returns a line with the command that repeats the run. */
