@@ -10,14 +10,17 @@ public final class CallSite {
   private static final int MAX_METHODS = 5;
   private static final List<String> OMITTED =
       List.of("java.", "dev.rollcall.store.", "dev.rollcall.tools.", "dev.rollcall.conformance.");
-  private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+  private static final StackWalker WALKER = StackWalker.getInstance();
 
   /** Decoding a stack trace costs far more than capturing it, so that is left to the methods that need it. */
   private final Throwable stack = new Throwable();
 
-  /** Returns whether this thread is in a method that the class itself declares. Costs less than {@link #isIn}. */
+  /**
+   * Returns whether this thread is in a method that the class itself declares. Costs less than {@link #isIn}. Both
+   * compare names, because the previous release has its own class loader.
+   */
   public static boolean isCalledFrom(Class<?> type) {
-    return WALKER.walk(frames -> frames.anyMatch(frame -> frame.getDeclaringClass() == type));
+    return WALKER.walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(type.getName())));
   }
 
   /** Returns whether the class declares one of the calling methods. */

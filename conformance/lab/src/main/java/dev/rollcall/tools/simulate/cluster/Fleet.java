@@ -328,10 +328,9 @@ public final class Fleet {
     return connect(build(node), store, node);
   }
 
-  /** Connects a build to a store. Only the current build must follow the rules for transactions. */
+  /** Connects a build to a store. Its transactions are checked against the rules, if those are on. */
   Store connect(MemberBuild build, Store to, NodeId node) {
-    return build.connect(
-        transactionRules.filter(any -> build.isCurrent()).map(rules -> rules.checked(to, node)).orElse(to));
+    return build.connect(transactionRules.map(rules -> rules.checked(to, node)).orElse(to));
   }
 
   Listener listener() {

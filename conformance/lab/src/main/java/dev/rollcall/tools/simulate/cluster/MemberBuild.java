@@ -25,11 +25,6 @@ public interface MemberBuild {
     return Protocol.standard();
   }
 
-  /** Returns false for the previous release, which is not checked for fairness or by the rules for transactions. */
-  default boolean isCurrent() {
-    return true;
-  }
-
   /** Returns the steps that its specification counts on. */
   default List<FairStep> fairSteps() {
     return LivenessSpec.fairSteps();
@@ -37,8 +32,7 @@ public interface MemberBuild {
 
   /** Returns the same build, with the fair steps of the specification in this directory. */
   default MemberBuild specifiedIn(Path specDir) {
-    record Specified(MemberBuild build, Protocol protocol, boolean isCurrent, List<FairStep> fairSteps)
-        implements MemberBuild {
+    record Specified(MemberBuild build, Protocol protocol, List<FairStep> fairSteps) implements MemberBuild {
       @Override
       public Started start(Assembly assembly) {
         return build.start(assembly);
@@ -49,7 +43,7 @@ public interface MemberBuild {
         return build.connect(connection);
       }
     }
-    return new Specified(this, protocol(), isCurrent(), LivenessSpec.fairSteps(specDir));
+    return new Specified(this, protocol(), LivenessSpec.fairSteps(specDir));
   }
 
   /**

@@ -74,11 +74,6 @@ final class PreviousBuild implements MemberBuild {
         toPrevious.named("runtime.loop.ThreadScheduler", current.scheduler()));
   }
 
-  @Override
-  public boolean isCurrent() {
-    return false;
-  }
-
   /** The methods of the previous release's {@code RunningMember} that are not in {@link ClusterMember}. */
   private interface PreviousMember {
     ProcessState process();
