@@ -47,7 +47,7 @@ final class LeaveTracker {
     caller = application;
     wasLeaving = false;
     leave.whenComplete((_, failure) -> {
-      if (failure != null && leave.equals(latest) && mayBeCancelled()) {
+      if (failure != null && leave == latest && mayBeCancelled()) {
         cancelled = leave;
         requests.leaveCancelled();
         application.ifPresent(Application::leaveCancelled);
@@ -67,7 +67,7 @@ final class LeaveTracker {
   }
 
   boolean isCancelled(CompletableFuture<Void> leave) {
-    return leave.equals(cancelled);
+    return leave == cancelled;
   }
 
   /** The future also fails if the member is closed or killed, which does not make it a member again. */
