@@ -55,14 +55,17 @@ final class LeaveTracker {
     });
   }
 
-  /** Notices when a Leaving node is Active again. The future may fail much later, behind a hanging drain hook. */
+  /**
+   * Notices when a Leaving node is Active again, at once or by way of Joining. The future may fail much later, behind a
+   * hanging drain hook.
+   */
   void sample() {
     if (caller.isPresent() && !latest.isDone() && mayBeCancelled()) {
       NodeState stored = process.storedState();
       if (wasLeaving && stored == NodeState.ACTIVE) {
         caller.get().activeAgain();
       }
-      wasLeaving = stored == NodeState.LEAVING;
+      wasLeaving = stored == NodeState.LEAVING || (wasLeaving && stored == NodeState.JOINING);
     }
   }
 

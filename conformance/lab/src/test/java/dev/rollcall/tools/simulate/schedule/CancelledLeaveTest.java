@@ -23,6 +23,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests how the simulator judges a node whose {@code leave()} fails. No shipped request cancels a leave. */
 class CancelledLeaveTest {
@@ -67,8 +69,9 @@ class CancelledLeaveTest {
     assertThat(result.happened()).containsKey(ScheduledAction.ACTIVATE_ACTOR);
   }
 
-  @Test
-  void a_node_that_is_active_again_may_open_workers_before_its_future_fails() {
+  @ParameterizedTest
+  @EnumSource(names = {"LEAVING", "JOINING"})
+  void a_node_that_is_active_again_may_open_workers_before_its_future_fails(NodeState beforeActive) {
     Schedule idle = new Schedule(1, 2, MembershipConfig.DEFAULT, false, Duration.ZERO, List.of(RUN_APPLICATIONS),
         Schedule.NO_LATENCY, HOSTS);
     Simulation simulation = new Simulation(idle, assembly -> {
@@ -81,7 +84,7 @@ class CancelledLeaveTest {
     simulation.take(LEAVE);
     simulation.take(CANCEL);
 
-    for (NodeState state : List.of(NodeState.LEAVING, NodeState.ACTIVE)) {
+    for (NodeState state : List.of(NodeState.LEAVING, beforeActive, NodeState.ACTIVE)) {
       NodeRecord record = Builds.with(fleet.registry().existingRecord(N2), "state", state);
       fleet.store().run(transaction -> transaction.set(fleet.keys().node(N2), record.encode()));
       fleet.member(N2).simulated().inBackground(() -> {});
