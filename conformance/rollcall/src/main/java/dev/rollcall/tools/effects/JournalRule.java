@@ -54,7 +54,7 @@ public final class JournalRule {
   }
 
   /** Runs steps without this check, because the specification must kill a mutant of their writes. */
-  <T> T suspendedDuring(Supplier<T> steps) {
+  public <T> T suspendedDuring(Supplier<T> steps) {
     isSuspended = true;
     try {
       return steps.get();

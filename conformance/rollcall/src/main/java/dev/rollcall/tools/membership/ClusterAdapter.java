@@ -85,7 +85,7 @@ public abstract class ClusterAdapter extends SpecAdapter implements Instrumented
     return driver;
   }
 
-  final StepWrites writes() {
+  public final StepWrites writes() {
     return writes;
   }
 

@@ -150,7 +150,9 @@ class SnapshotCheckTest {
     try (ExplorableSystem system = afterResignation(
         withStoreWrapper(new MembershipFactory(), store -> new InterceptedStore(store, RemovesNode::new)))) {
       isFlawed.set(true);
-      assertThatThrownBy(() -> system.perform("SendHeartbeat", N2)).isInstanceOf(RuleViolation.class)
+      // The flaw also records no change, which would be reported first.
+      assertThatThrownBy(() -> ((ClusterAdapter) system).writes().journalRule()
+          .suspendedDuring(() -> system.perform("SendHeartbeat", N2))).isInstanceOf(RuleViolation.class)
           .hasMessageStartingWith(SnapshotCheck.NAME + ": SendHeartbeat ends differently on an outdated snapshot")
           .hasMessageContaining(isWrongIfVacant ? "Left -> Leaving" : "Leaving -> Left");
       assertThat(((Transactional) system).outdatedReads(Optional.empty())).contains("cluster/replay/primary");
