@@ -25,7 +25,9 @@ class VerifyConsoleTest {
         Set.copyOf(first.config(SPEC).properties())));
 
     assertThat(line).endsWith(" with NoSplitBrain and MembershipConsistency");
-    assertThat(Path.of("../../README.md")).content().contains("passed: " + line + "\n");
+    assertThat(Path.of("../../README.md")).content()
+        .withFailMessage("Update the sample output in README.md to: passed: %s", line)
+        .contains("passed: " + line + "\n");
   }
 
   @Test
