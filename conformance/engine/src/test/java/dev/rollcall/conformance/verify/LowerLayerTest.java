@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a system is explored with each action of the layer below it. Only {@code Acquire} is the door's own action,
- * and {@code Steal}, an action of the environment, never fires.
+ * Tests that a system is explored with each action of the layer below it. Only {@code Acquire} is the door's own
+ * action, and {@code Steal}, an action of the environment, never fires.
  */
 class LowerLayerTest extends DoorVerification {
   private static final String NEVER_FIRES = " of the layer below never fires in any explored model of door";

@@ -19,9 +19,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Checks that a step records a {@link Change} for each record, heartbeat, vote, view number and primary that it changes.
- * Its journal event consists of these changes, so {@code validate} would otherwise reject a correct run. Exploration
- * runs without a journal, and a comparison with the specification cannot reveal the omission. Not thread-safe.
+ * Checks that a step records a {@link Change} for each record, heartbeat, vote, view number and primary that it
+ * changes. Its journal event consists of these changes, so {@code validate} would otherwise reject a correct run.
+ * Exploration runs without a journal, and a comparison with the specification cannot reveal the omission. Not
+ * thread-safe.
  */
 public final class JournalRule {
   static final String NAME = "ChangesAreJournaled";
