@@ -88,6 +88,19 @@ final class FreeLockScenarios extends ClusterScript {
   }
 
   @Checks(FREE_LOCK_IS_GRANTED)
+  void a_close_of_a_lock_that_is_waiting_returns_when_the_lease_expires() {
+    ScriptedMember n1 = member();
+    Held held = acquired(n1);
+    n1.cut();
+    await(new Condition("the lease of n1 ends well within a step timeout",
+        () -> n1.api().leaseLeft().compareTo(STEP_TIMEOUT.dividedBy(2)) <= 0), LEASE);
+
+    n1.threads().start("close x", () -> close(n1, held));
+    await(n1.saw("leaseLost"), LEASE);
+    await(n1.saw("closed"), AT_ONCE);
+  }
+
+  @Checks(FREE_LOCK_IS_GRANTED)
   void the_close_of_an_asynchronous_lock_does_not_wait() {
     ScriptedMember n1 = member();
     Call<Held> request = n1.call("lock(x).acquireAsync()", api -> api.lock("x").acquireAsync());
