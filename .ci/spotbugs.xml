@@ -41,12 +41,7 @@
   <!-- One thread at a time waits for a leave, and one delivers a listener's events. -->
   <Match>
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
-    <Class name="~dev\.rollcall\.runtime\.(Closing\$Leave|dispatch\.Events\$ListenerState)"/>
-  </Match>
-  <!-- Applications cannot reach these objects, so they cannot take their locks. -->
-  <Match>
-    <Bug pattern="USO_UNSAFE_METHOD_SYNCHRONIZATION,USO_UNSAFE_OBJECT_SYNCHRONIZATION"/>
-    <Class name="~dev\.rollcall\.runtime\.(ownership\.Owner\$Timer|probe\.TcpProbes)"/>
+    <Class name="~dev\.rollcall\.runtime\.(Closing\$Leave|dispatch\.ListenerState)"/>
   </Match>
   <!-- The engine and the tools share their JVM with no untrusted code that could take their locks. -->
   <Match>
@@ -92,8 +87,6 @@
   </Match>
   <!-- The method is called with the class lock held. -->
   <Match><Bug pattern="LI_LAZY_INIT_STATIC"/><Class name="dev.rollcall.store.fdb.FdbClient"/><Method name="start"/></Match>
-  <!-- If the queue is full, a wake-up is already pending. -->
-  <Match><Bug pattern="RV_RETURN_VALUE_IGNORED_BAD_PRACTICE"/><Class name="dev.rollcall.runtime.loop.MemberThread"/></Match>
   <!-- The MBean server is exposed so that TLC can register its beans. -->
   <Match><Bug pattern="MS_EXPOSE_REP"/><Class name="dev.rollcall.conformance.tlc.engine.TlcHooks"/></Match>
   <!-- Guarded by its own lock: withFingerprint returns this. -->

@@ -26,6 +26,7 @@ import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture.LayerDependencySpecification;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.rollcall.concurrent.Mutex;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.RequestedAction;
 import dev.rollcall.repository.LinksTest;
@@ -36,6 +37,7 @@ import dev.rollcall.runtime.dispatch.Replies;
 import dev.rollcall.runtime.dispatch.Replies.Promise;
 import dev.rollcall.runtime.loop.ThreadScheduler;
 import dev.rollcall.runtime.observer.RunningObserver;
+import dev.rollcall.runtime.ownership.OwnershipTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +53,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the package dependencies of production code and the maximum file length. */
@@ -76,7 +80,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule only_the_runtime_starts_threads = noClasses()
-      .that().resideOutsideOfPackages("..runtime..", TEST_KIT)
+      .that().resideOutsideOfPackages("..runtime..", TEST_KIT).and().doNotBelongToAnyOf(Mutex.class)
       // These classes are exempt: they only forward an executor, put the caller's thread to sleep, interrupt that
       // thread, or register a shutdown hook.
       .and().haveNameNotMatching("dev\\.rollcall\\.(ClusterMember\\$Builder|store\\.fdb\\.(FdbStore|OpenWatches)"
@@ -104,6 +108,12 @@ class ArchitectureTest {
       .that().haveNameMatching(WITH_API_FUTURES)
       .should().accessTargetWhere(uses(CompletableFuture.class, "<init>|.*Async"))
       .because("Replies.open creates them, with the ReplyKind that selects their thread");
+
+  @ArchTest
+  static final ArchRule only_waits_for_a_whole_table_are_tested_after_every_step = noClasses()
+      .that().haveNameNotMatching(".*\\.(ActorPolicy|ElectionPolicy|MemberDriver)")
+      .should().accessTargetWhere(uses(OwnershipTable.class, "when"))
+      .because("a condition for each lock or caller would take quadratic time. Wait by name, as whenReleased does");
 
   @ArchTest
   static final ArchRule dispatch_can_run_in_virtual_time = noClasses()
@@ -272,6 +282,28 @@ class ArchitectureTest {
     public String getDescription() {
       return "each package";
     }
+  }
+
+  /** See {@link Mutex} for the harm that any other lock can do. */
+  @Test
+  void the_loop_and_the_timer_share_no_lock_but_a_mutex_with_the_application() throws IOException {
+    Pattern otherLock = Pattern.compile(
+        "\\bsynchronized\\w*(\\(| \\(| [\\w<>@ .]+\\()|new \\w*(Reentrant\\w*Lock|StampedLock|Blocking(Queue|Deque))");
+    List<String> users = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(Path.of("main/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (otherLock.matcher(Files.readString(file)).find()) {
+          users.add(file.getFileName().toString().replace(".java", ""));
+        }
+      }
+    }
+    assertThat(users).containsExactlyInAnyOrder(
+        // These are locked only to open or close a store, to bind meters, or after the member has stopped its work.
+        "FdbClient", "FdbStore", "MemberGauges", "MembershipMeters",
+        // An observer holds no lease, and only the probe thread looks up names.
+        "BoundedCache", "PlacementWatches", "Resolver",
+        // These belong to the test kit. A link waits on its monitor, and a condition would not retry either.
+        "StoreLink", "TestCluster", "TestNode");
   }
 
   @Test

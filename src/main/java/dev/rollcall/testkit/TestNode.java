@@ -56,7 +56,8 @@ public final class TestNode {
       }
     };
     ClusterMember.Builder builder = new MemberBuilder(cluster.name(), id, link).onFailure(onFailure)
-        .config(cluster.config()).clock(clock::nanos).wallClock(clock::instant).warmUp(false);
+        .config(cluster.config()).clock(() -> clock.read().nanos()).wallClock(() -> clock.read().instant())
+        .warmUp(false);
     ClusterMember started;
     try {
       started = application.start(builder, link);
@@ -233,27 +234,36 @@ public final class TestNode {
     return id.toString();
   }
 
-  /** The monotonic and wall clocks of one process, which a test can stop. */
+  /**
+   * The monotonic and wall clocks of one process, which a test can stop. They take no lock, because a member reads them
+   * under its own, and a virtual thread that waited there might not get a carrier again.
+   */
   private static final class PausableClock {
-    private @Nullable Reading stoppedAt;
+    /** Null while the clocks run. The first reader after the stop sets its time, so that time never runs backwards. */
+    private volatile @Nullable AtomicReference<@Nullable Reading> stoppedAt;
 
-    private record Reading(long nanos, Instant instant) {}
-
-    /** Stops both clocks under the readers' lock, so that no reader sees the time run backwards. */
-    synchronized void stop() {
-      stoppedAt = new Reading(nanos(), instant());
+    private record Reading(long nanos, Instant instant) {
+      static Reading now() {
+        return new Reading(System.nanoTime(), Instant.now());
+      }
     }
 
-    synchronized void resume() {
+    void stop() {
+      if (stoppedAt == null) {
+        stoppedAt = new AtomicReference<>();
+        read();
+      }
+    }
+
+    void resume() {
       stoppedAt = null;
     }
 
-    synchronized long nanos() {
-      return stoppedAt == null ? System.nanoTime() : stoppedAt.nanos();
-    }
-
-    synchronized Instant instant() {
-      return stoppedAt == null ? Instant.now() : stoppedAt.instant();
+    Reading read() {
+      Reading running = Reading.now();
+      AtomicReference<@Nullable Reading> stopped = stoppedAt;
+      return stopped == null ? running
+          : Objects.requireNonNull(stopped.updateAndGet(at -> at == null ? Reading.now() : at));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.rollcall.runtime.actors;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.rollcall.ActorId;
+import dev.rollcall.concurrent.Mutex;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,22 +15,38 @@ final class FailureCauses {
   /** Beyond this number of actors, the oldest failure is forgotten. */
   static final int CAPACITY = 1_000;
 
-  @GuardedBy("this")
+  private final Mutex mutex = new Mutex();
+  @GuardedBy("mutex")
   private final Map<ActorId, String> causes = new LinkedHashMap<>();
 
-  synchronized void remember(ActorId actor, String cause) {
-    causes.remove(actor);
-    causes.put(actor, cause);
-    if (causes.size() > CAPACITY) {
-      causes.remove(causes.keySet().iterator().next());
+  void remember(ActorId actor, String cause) {
+    mutex.lock();
+    try {
+      causes.remove(actor);
+      causes.put(actor, cause);
+      if (causes.size() > CAPACITY) {
+        causes.remove(causes.keySet().iterator().next());
+      }
+    } finally {
+      mutex.unlock();
     }
   }
 
-  synchronized void forget(ActorId actor) {
-    causes.remove(actor);
+  void forget(ActorId actor) {
+    mutex.lock();
+    try {
+      causes.remove(actor);
+    } finally {
+      mutex.unlock();
+    }
   }
 
-  synchronized Optional<String> of(ActorId actor) {
-    return Optional.ofNullable(causes.get(actor));
+  Optional<String> of(ActorId actor) {
+    mutex.lock();
+    try {
+      return Optional.ofNullable(causes.get(actor));
+    } finally {
+      mutex.unlock();
+    }
   }
 }

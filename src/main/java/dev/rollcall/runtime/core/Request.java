@@ -1,10 +1,8 @@
 package dev.rollcall.runtime.core;
 
+import dev.rollcall.runtime.dispatch.OrderedSet;
 import dev.rollcall.runtime.dispatch.Reply;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -14,8 +12,8 @@ import java.util.function.Consumer;
  * @param <T> the type of the result
  */
 public final class Request<T> {
-  /** The callers' replies, in call order. Synchronized, because callers cancel on their own threads. */
-  private final Set<Reply<T>> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
+  /** The callers' replies, in call order. Callers remove theirs when they cancel, on their own threads. */
+  private final OrderedSet<Reply<T>> waiting = new OrderedSet<>();
   private boolean open;
 
   public boolean isOpen() {
@@ -35,7 +33,8 @@ public final class Request<T> {
   /** Ends the request, and gives each caller its result. */
   public void end(Consumer<Reply<T>> result) {
     open = false;
-    List.copyOf(waiting).forEach(result);
-    waiting.clear();
+    List<Reply<T>> replies = waiting.toList();
+    replies.forEach(result);
+    replies.forEach(waiting::remove);
   }
 }

@@ -6,11 +6,8 @@ import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.runtime.loop.ThreadScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -43,7 +40,7 @@ public final class RequestThreads {
   private final int size;
   private final AtomicInteger threadsInStages = new AtomicInteger();
   /** The deliveries that the extra thread may run, oldest first. */
-  private final Set<Runnable> urgent = Collections.synchronizedSet(new LinkedHashSet<>());
+  private final OrderedSet<Runnable> urgent = new OrderedSet<>();
   private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
   /** The executor holds this task at least once for each item of {@link #work}. */
   private final Runnable turn = this::workAndDeliver;
@@ -176,7 +173,7 @@ public final class RequestThreads {
   }
 
   private void deliverUrgent() {
-    for (Runnable delivery : List.copyOf(urgent)) {
+    for (Runnable delivery : urgent.toList()) {
       urgent.remove(delivery);
       runDelivery(delivery);
     }

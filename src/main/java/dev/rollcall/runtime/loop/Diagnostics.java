@@ -9,11 +9,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,8 @@ public final class Diagnostics implements Executor {
 
   /** The unfinished writes, oldest first. */
   private final Queue<Write> pending = new ConcurrentLinkedQueue<>();
+  /** The number of writes that have not begun. The size of a lock-free queue takes linear time. */
+  private final AtomicInteger queued = new AtomicInteger();
   /** How often each count is due beyond that bound. */
   private final Map<String, Long> excess = new ConcurrentHashMap<>();
   private volatile @Nullable ThreadPoolExecutor writer;
@@ -43,8 +46,9 @@ public final class Diagnostics implements Executor {
 
   /** Writes on one thread from now on, which starts on demand and ends when it has been idle for the given time. */
   public void useThread(ThreadFactory factory, long idleSeconds) {
+    // The queue takes no lock, so the timer never waits behind a virtual thread that adds a write.
     ThreadPoolExecutor single =
-        new ThreadPoolExecutor(1, 1, idleSeconds, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
+        new ThreadPoolExecutor(1, 1, idleSeconds, TimeUnit.SECONDS, new LinkedTransferQueue<>(), work -> {
           Thread thread = factory.newThread(work);
           // A failure of the log cannot be logged, and the application's default handler may end the process.
           thread.setUncaughtExceptionHandler((ended, failure) -> {});
@@ -88,8 +92,7 @@ public final class Diagnostics implements Executor {
   }
 
   private boolean hasRoom() {
-    ThreadPoolExecutor single = writer;
-    return single == null || single.getQueue().size() < MAX_PENDING;
+    return queued.get() < MAX_PENDING;
   }
 
   private void enqueueWrite(boolean isCount, Runnable write) {
@@ -98,7 +101,9 @@ public final class Diagnostics implements Executor {
       return;
     }
     pending.add(new Write(isCount, System.nanoTime()));
+    queued.incrementAndGet();
     enqueue(() -> {
+      queued.decrementAndGet();
       try {
         write.run();
       } finally {

@@ -2,7 +2,7 @@ package dev.rollcall.runtime.loop;
 
 /** Remembers an {@code OutOfMemoryError} without allocating, so that it works on a full heap. Thread-safe. */
 public final class OutOfMemoryFlag {
-  private boolean isSet;
+  private volatile boolean isSet;
 
   OutOfMemoryFlag() {
     // The first call resolves a class through the class loader, which allocates.
@@ -10,18 +10,22 @@ public final class OutOfMemoryFlag {
   }
 
   /** Sets the flag if the failure is for lack of memory. */
-  public synchronized void note(Throwable failure) {
-    isSet |= failure instanceof OutOfMemoryError;
+  public void note(Throwable failure) {
+    if (failure instanceof OutOfMemoryError) {
+      isSet = true;
+    }
   }
 
-  public synchronized boolean isSet() {
+  public boolean isSet() {
     return isSet;
   }
 
-  /** Returns the flag, and clears it. */
-  public synchronized boolean take() {
+  /** Returns the flag, and clears it. Only the member's loop calls this. */
+  public boolean take() {
     boolean wasSet = isSet;
-    isSet = false;
+    if (wasSet) {
+      isSet = false;
+    }
     return wasSet;
   }
 }

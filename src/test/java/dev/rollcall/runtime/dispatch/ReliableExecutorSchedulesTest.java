@@ -1,9 +1,12 @@
 package dev.rollcall.runtime.dispatch;
 
 import dev.rollcall.MembershipListener;
+import dev.rollcall.concurrent.Mutex;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.memory.MemoryStore;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,6 +21,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 public class ReliableExecutorSchedulesTest {
   private static final MemberContext MEMBER = new ManualMember("n1", new MemoryStore()).core();
+  /** Includes every class on the way to a mutex, because in an ignored class that wait would be a real one. */
+  private static final List<Class<?>> TESTED = List.of(ReliableExecutorSchedulesTest.class, ReliableExecutor.class,
+      Supervisor.class, TaskQueue.class, Events.class, Mutex.class);
 
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicInteger submitted = new AtomicInteger();
@@ -37,8 +43,7 @@ public class ReliableExecutorSchedulesTest {
   }
 
   private static boolean isNotTested(String name) {
-    return name.startsWith("dev.rollcall.") && !name.startsWith(ReliableExecutor.class.getName())
-        && !name.startsWith(Events.class.getName()) && !name.startsWith(ReliableExecutorSchedulesTest.class.getName());
+    return name.startsWith("dev.rollcall.") && TESTED.stream().map(Class::getName).noneMatch(name::startsWith);
   }
 
   @Operation

@@ -5,6 +5,7 @@ import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.Transaction;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -23,7 +24,9 @@ public class MemoryStoreSchedulesTest {
   /** Immutable or transaction-local classes, inside which Lincheck need not switch threads. */
   private static final String[] NOT_SHARED = {
       "dev.rollcall.store.Bytes", "dev.rollcall.store.StoreLimits", "dev.rollcall.store.memory.KeySet",
-      "dev.rollcall.store.memory.SortedEntries", "dev.rollcall.store.memory.MemoryTransaction"};
+      "dev.rollcall.store.memory.SortedEntries"};
+  /** The methods of a transaction that take the store's mutex. In an ignored method, that wait would be a real one. */
+  private static final Set<String> LOCKING = Set.of("tryCommit", "close");
 
   private final MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
 
@@ -31,6 +34,8 @@ public class MemoryStoreSchedulesTest {
   void transactions_are_serializable() {
     new ModelCheckingOptions()
         .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(NOT_SHARED).allMethods().ignore())
+        .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(MemoryTransaction.class.getName())
+            .methods(name -> !LOCKING.contains(name)).ignore())
         .iterations(20).invocationsPerIteration(200).threads(2).actorsPerThread(2).actorsBefore(0).actorsAfter(1)
         .sequentialSpecification(SequentialStore.class).check(MemoryStoreSchedulesTest.class);
   }
