@@ -4,7 +4,6 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.Lease;
 import dev.rollcall.protocol.NodeContext;
-import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.runtime.dispatch.Reply;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.loop.Diagnostics;

@@ -16,7 +16,6 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeState;
-import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.runtime.loop.MemberThread;
 import dev.rollcall.testkit.TestCluster;
 import java.time.Duration;

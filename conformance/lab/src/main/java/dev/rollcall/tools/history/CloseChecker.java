@@ -2,7 +2,7 @@ package dev.rollcall.tools.history;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
-import dev.rollcall.runtime.RunningMember.Assembly;
+import dev.rollcall.runtime.Assembly;
 import dev.rollcall.tools.history.Event.Fact;
 import java.time.Duration;
 import java.util.Optional;

@@ -26,7 +26,7 @@ import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.RequestedAction;
 import dev.rollcall.protocol.Settlement;
 import dev.rollcall.protocol.journal.Journal;
-import dev.rollcall.runtime.RunningMember.Assembly;
+import dev.rollcall.runtime.Assembly;
 import dev.rollcall.tools.simulate.cluster.Builds;
 import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;

@@ -2,8 +2,8 @@ package dev.rollcall.tools.simulate.cluster;
 
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.Protocol;
+import dev.rollcall.runtime.Assembly;
 import dev.rollcall.runtime.RunningMember;
-import dev.rollcall.runtime.RunningMember.Assembly;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.mutants.MigrationMutants;
 import dev.rollcall.tools.mutants.ProductionMutants;

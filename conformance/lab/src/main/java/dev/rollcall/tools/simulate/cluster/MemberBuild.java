@@ -3,7 +3,7 @@ package dev.rollcall.tools.simulate.cluster;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.Protocol;
-import dev.rollcall.runtime.RunningMember.Assembly;
+import dev.rollcall.runtime.Assembly;
 import dev.rollcall.store.Store;
 import java.nio.file.Path;
 import java.util.List;

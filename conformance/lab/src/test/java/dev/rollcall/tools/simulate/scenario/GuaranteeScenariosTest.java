@@ -7,7 +7,7 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.conformance.report.ViolatedProperty;
-import dev.rollcall.runtime.RunningMember;
+import dev.rollcall.runtime.Assembly;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.tools.history.Guarantee;
 import dev.rollcall.tools.simulate.cluster.Builds;
@@ -196,7 +196,7 @@ class GuaranteeScenariosTest {
   @Test
   void a_member_cannot_excuse_an_overlap_by_denying_its_lease() {
     MemberBuild deniesLease = Builds.answering("leaseLeft", real -> none -> Duration.ZERO);
-    MemberBuild impatient = assembly -> deniesLease.start(new RunningMember.Assembly(assembly.context(),
+    MemberBuild impatient = assembly -> deniesLease.start(new Assembly(assembly.context(),
         assembly.settings().withDrainTimeout(Duration.ofSeconds(1)), assembly.environment(), assembly.platform(),
         assembly.leaveOnClose()));
 

@@ -62,11 +62,6 @@ final class BuildBridge {
   /** How to copy a record between builds: the target's constructor, and the source's accessor for each argument. */
   private record Shape(Constructor<?> constructor, Type[] types, List<Method> accessors) {}
 
-  /** Converts the value to the target build's class of the same name. */
-  Object same(Object value) {
-    return unchecked(() -> to(target.loadClass(value.getClass().getName()), value));
-  }
-
   /** Converts the value to the target build's class with this name, relative to the root package. */
   Object named(String name, Object value) {
     return unchecked(() -> to(target.loadClass(ROOT + name), value));

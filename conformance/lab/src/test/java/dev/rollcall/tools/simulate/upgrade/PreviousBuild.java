@@ -7,10 +7,10 @@ import dev.rollcall.NodeId;
 import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.runtime.Assembly;
 import dev.rollcall.runtime.MemberEnvironment;
-import dev.rollcall.runtime.Platform;
 import dev.rollcall.runtime.Platform.Wait;
-import dev.rollcall.runtime.RunningMember.Assembly;
+import dev.rollcall.runtime.Platform;
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.tools.compatibility.Release;
@@ -86,8 +86,8 @@ final class PreviousBuild implements MemberBuild {
     Assembly adapted = new Assembly(assembly.context(), assembly.settings(), withPoolByName(assembly.environment()),
         withTranslatedWaits(assembly.platform()), assembly.leaveOnClose());
     Object protocol = call("protocol.Protocol", "standard");
-    Object running =
-        invoke(toPrevious.same(adapted), "start", protocol, constant("migration.ActorActions", "STANDARD"));
+    Object running = invoke(toPrevious.named("runtime.RunningMember$Assembly", adapted), "start", protocol,
+        constant("migration.ActorActions", "STANDARD"));
     PreviousMember member = toCurrent.as(PreviousMember.class, running);
     // An application of the previous release cannot request an action that was added later.
     return new Started(toCurrent.as(ClusterMember.class, running), member::process,
