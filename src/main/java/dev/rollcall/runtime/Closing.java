@@ -11,6 +11,8 @@ import dev.rollcall.runtime.loop.EventLoop;
 import dev.rollcall.runtime.loop.MemberBasics;
 import dev.rollcall.runtime.loop.ThreadScheduler;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,12 +30,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Closes a member from any thread: leaves the cluster, and then stops the member. Thread-safe.
  *
- * <p>A leave waits for the application's work, so each caller asks which work it cannot wait for. That is the work of
- * the threads in {@link #close}, including its own, and of those in {@code System.exit}, which never return. It waits
- * for all other work, and then:
+ * <p>A leave waits for the application's work, but a caller cannot wait for the work of three sets of threads:
+ * <ul>
+ *   <li>the <em>closers</em> of this member, including itself, which wait for the same leave ({@link #isCloser});
+ *   <li>the <em>exiting</em> threads, which never return from {@code System.exit} ({@link JvmExit#blocks});
+ *   <li>its <em>waiters</em>, which close another member whose leave waits for the caller ({@link #waitsForCaller}).
+ * </ul>
+ *
+ * <p>It waits for all other work, and then:
  * <ul>
  *   <li>gives up its locks, which that work may have needed;
- *   <li>returns if it is a callback or job, and lets the leave end in the background;
+ *   <li>returns if it is a callback or job of this member, or has a waiter, and lets the leave end in the background;
  *   <li>otherwise waits until the leave has ended, or only exiting threads hold it up.
  * </ul>
  */
@@ -41,6 +48,11 @@ final class Closing {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
   /** Conditions are polled, because nothing announces that a thread has entered {@code System.exit}. */
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  /**
+   * The member that each thread is closing. It is static, because members may close each other. A member looks up only
+   * the threads of its own work and whatever they close, so unrelated members in one JVM do not affect each other.
+   */
+  private static final Map<Thread, Closing> CLOSERS = new ConcurrentHashMap<>();
 
   private final Assembly assembly;
   private final NodeContext context;
@@ -50,8 +62,7 @@ final class Closing {
   private final EventLoop loop;
   private final Diagnostics diagnostics;
   private final ThreadScheduler scheduler;
-  private final Set<Thread> callers = ConcurrentHashMap.newKeySet();
-  /** Counts how often a caller has found that only the work of callers remains. That releases all of them at once. */
+  /** Counts how often a closer has found that only closers and exiting threads remain. That releases all closers. */
   private final AtomicInteger releases = new AtomicInteger();
   private final AtomicBoolean continuesInBackground = new AtomicBoolean();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -70,18 +81,24 @@ final class Closing {
 
   /** @param leave requests a leave, or joins the one that is in progress */
   void close(Supplier<CompletableFuture<Void>> leave) {
+    Thread caller = Thread.currentThread();
+    // Calls can nest: stop() cancels futures, and their stages may close a member.
+    Closing outer = CLOSERS.put(caller, this);
+    try {
+      leaveAndStop(leave);
+    } finally {
+      CLOSERS.compute(caller, (_, _) -> outer);
+    }
+  }
+
+  private void leaveAndStop(Supplier<CompletableFuture<Void>> leave) {
     Duration atMost = assembly.leaveOnClose().orElseGet(this::defaultLeaveTimeout);
     if (atMost.isZero() || driver.isClosed() || loop.isDead() || !driver.lease().isLive(context.reading())) {
       stop();
       return;
     }
     Leave call = new Leave(leave.get(), atMost);
-    callers.add(Thread.currentThread());
-    try {
-      call.awaitOnCaller();
-    } finally {
-      callers.remove(Thread.currentThread());
-    }
+    call.awaitOnCaller();
     if (call.isOver) {
       call.finish();
       return;
@@ -108,6 +125,8 @@ final class Closing {
     private final Deadline patience = new Deadline(scheduler::nanos);
     /** Whether the leave has completed, or further waiting is useless. */
     private boolean isOver;
+    /** The latest finding of {@link #awaitEnd}. A second test could differ, because a waiter may return meanwhile. */
+    private boolean wasDeadlocked;
 
     Leave(CompletableFuture<Void> left, Duration atMost) {
       this.left = left;
@@ -136,23 +155,38 @@ final class Closing {
     private boolean awaitOtherWork() {
       int before = releases.get();
       return await(() -> {
-        if (work.isLeaving() && work.isOnlyOn(work.threads(each -> callers.contains(each) || JvmExit.blocks(each)))) {
+        if (awaitsOnly(work.threads(each -> isCloser(each) || JvmExit.blocks(each)))) {
           releases.incrementAndGet();
         }
-        return releases.get() != before;
+        return releases.get() != before || isDeadlocked();
       }) && awaitHandover();
     }
 
     private void awaitEnd() {
-      if (await(this::awaitsOnlyExit) && awaitHandover()) {
+      boolean isHeldUp = await(() -> {
+        wasDeadlocked = isDeadlocked();
+        return wasDeadlocked || awaitsOnlyExit();
+      });
+      if (isHeldUp && awaitHandover()) {
         finishEarly();
-        isOver = true;
+        // A waiter goes on once the caller has returned, so the leave can still end. An exiting thread never does.
+        isOver |= !wasDeadlocked;
       }
+    }
+
+    /** Returns whether the leave waits for a waiter of the caller, and for no work that the caller can wait for. */
+    private boolean isDeadlocked() {
+      return !work.threads(Closing.this::waitsForCaller).isEmpty()
+          && awaitsOnly(work.threads(each -> isCloser(each) || JvmExit.blocks(each) || waitsForCaller(each)));
     }
 
     private boolean awaitsOnlyExit() {
       Set<Thread> exiting = work.threads(JvmExit::blocks);
-      return !exiting.isEmpty() && work.isLeaving() && work.isOnlyOn(exiting);
+      return !exiting.isEmpty() && awaitsOnly(exiting);
+    }
+
+    private boolean awaitsOnly(Set<Thread> threads) {
+      return work.isLeaving() && work.isOnlyOn(threads);
     }
 
     private boolean awaitHandover() {
@@ -247,16 +281,35 @@ final class Closing {
   }
 
   private Set<Thread> blockedThreads() {
-    return work.threads(Closing::isBlocked);
+    return work.threads(this::isBlocked);
   }
 
   private boolean isListenerBlocked() {
-    return work.listenerThread().filter(Closing::isBlocked).isPresent();
+    return work.listenerThread().filter(this::isBlocked).isPresent();
   }
 
-  /** Returns whether the thread's work cannot end while the calling thread waits. */
-  private static boolean isBlocked(Thread thread) {
-    return thread == Thread.currentThread() || JvmExit.blocks(thread);
+  /** Returns whether the thread's work cannot end while the calling thread waits. That of other closers may end. */
+  private boolean isBlocked(Thread thread) {
+    return thread == Thread.currentThread() || JvmExit.blocks(thread) || waitsForCaller(thread);
+  }
+
+  private boolean isCloser(Thread thread) {
+    return CLOSERS.get(thread) == this;
+  }
+
+  /**
+   * Returns whether the thread closes another member that runs the caller as a callback or job, or whose own work
+   * waits for the caller in this way. A caller that only holds a lock of that member has no waiter: it may end the
+   * process next, so it must see the leave end.
+   */
+  private boolean waitsForCaller(Thread thread) {
+    return CLOSERS.containsKey(thread) && waitsForCaller(thread, new HashSet<>(Set.of(this)));
+  }
+
+  private static boolean waitsForCaller(Thread thread, Set<Closing> visited) {
+    Closing other = CLOSERS.get(thread);
+    return other != null && visited.add(other) && (other.work.isCallerInCallbackOrJob()
+        || !other.work.threads(each -> waitsForCaller(each, visited)).isEmpty());
   }
 
   /** Waits until the event has occurred or the condition holds, and returns false after a timeout. */

@@ -22,6 +22,7 @@ import dev.rollcall.StaleFenceException;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.WorkingMember.Caller;
 import dev.rollcall.store.StoreUnavailableException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -182,6 +183,18 @@ class CloseCallersTest {
 
     CompletableFuture.allOf(first, second).get(1, MINUTES);
     awaitEndOfLeave();
+  }
+
+  @Test
+  void a_thread_is_not_retained_after_its_close() {
+    start();
+
+    WeakReference<Thread> caller = new WeakReference<>(Thread.ofPlatform().start(n1.member::close));
+
+    await("the thread is collected").until(() -> {
+      System.gc();
+      return caller.refersTo(null);
+    });
   }
 
   @Test

@@ -13,8 +13,10 @@ import dev.rollcall.ActorId;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.tools.simulate.cluster.BuilderOption;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Scenarios for {@code close()} without {@code leaveOnClose}. In the other scenarios, that option is zero. */
 final class CloseScenarios extends ClusterScript {
@@ -221,6 +223,120 @@ final class CloseScenarios extends ClusterScript {
       return null;
     }).succeeds());
     expect(not(n1.isInView()));
+  }
+
+  @Checks(EVERY_CALLER_LEAVES)
+  void members_close_each_other_from_their_work() {
+    WorkKind kind = oneOf(WORKER, LEADER, JOB);
+    List<ScriptedMember> all = Stream.generate(() -> closing(kind)).limit(oneOf(2, 3)).toList();
+    List<List<ScriptedMember>> orders = oneOf(List.of(all), List.of(all, all.reversed()));
+    for (ScriptedMember member : all) {
+      for (List<ScriptedMember> order : orders) {
+        String name = member + "-closes-" + order.getFirst();
+        member.take(name);
+        member.on("stop " + name, () -> closeAll(member, order));
+      }
+    }
+    ScriptedMember n1 = all.getFirst();
+
+    either(() -> n1.release("n1-closes-n1"), n1::close);
+
+    all.forEach(member -> await(member.saw(orders.size(), "all are closed").and(not(member.isInView()))));
+  }
+
+  @Checks(EVERY_CALLER_LEAVES)
+  void members_close_each_other_in_a_cycle() {
+    List<ScriptedMember> all = Stream.generate(() -> closing(JOB)).limit(oneOf(3, 4)).toList();
+    for (ScriptedMember member : all) {
+      ScriptedMember next = all.get((all.indexOf(member) + 1) % all.size());
+      member.take("x-" + member);
+      member.on("stop x-" + member, () -> closeAll(member, List.of(next)));
+    }
+
+    all.getFirst().release("x-n1");
+
+    all.forEach(member -> await(member.saw("all are closed").and(not(member.isInView()))));
+  }
+
+  /** The leave waits for the listener's thread. Without a leave, the wait for the final callbacks does. */
+  @Checks(EVERY_CALLER_LEAVES)
+  void members_close_each_other_from_their_listeners() {
+    boolean leaves = oneOf(true, false);
+    ScriptedMember n1 = leaves ? closing(WORKER) : member();
+    ScriptedMember n2 = member();
+    n2.on("primaryLost n2", () -> closeAll(n2, List.of(n1, n2)));
+    n1.block("primaryLost n1");
+    n1.on("primaryLost n1", () -> closeAll(n1, List.of(n1, n2)));
+    n1.resign();
+    await(n2.isPrimary(), POLL.plus(SOON));
+
+    n1.unblock("primaryLost n1");
+
+    await(n1.saw("all are closed").and(n2.saw("all are closed")));
+    if (leaves) {
+      await(not(n1.isInView()).and(not(n2.isInView())));
+    }
+  }
+
+  @Checks(EVERY_CALLER_LEAVES)
+  void jobs_that_hold_a_lock_of_each_other_s_member_close_it() {
+    List<ScriptedMember> both = List.of(closing(JOB), closing(JOB));
+    for (List<ScriptedMember> order : List.of(both, both.reversed())) {
+      ScriptedMember other = order.getFirst();
+      ScriptedMember own = order.getLast();
+      own.on("start x-" + own, () -> {
+        other.api().lock("y-" + own).acquire();
+        own.callback("locked");
+        closeAll(own, order);
+      });
+      own.block("locked");
+      own.request("x-" + own);
+      await(own.saw("locked"));
+    }
+
+    both.forEach(member -> member.unblock("locked"));
+
+    both.forEach(member -> await(member.saw("all are closed").and(not(member.isInView()))));
+  }
+
+  /** If the thread holds a lock of n2, it and the job wait for each other, and only the job may return early. */
+  @Checks({EVERY_CALLER_LEAVES, CLOSE_WAITS_FOR_OTHER_WORK})
+  void close_waits_for_work_that_closes_another_member_and_can_end() {
+    ScriptedMember n1 = closing(JOB);
+    ScriptedMember n2 = closing(JOB);
+    ScriptedMember n3 = closing(JOB);
+    boolean holdsLock = oneOf(false, true);
+    n1.take("x");
+    n2.take("y");
+    n3.take("z");
+    n1.on("stop x", () -> closeAndReturn(n2));
+    n2.on("stop y", () -> closeAndReturn(n3));
+    n3.block("stop z");
+    n2.block("close() returns");
+
+    Call<?> close = n1.onThread("close()", () -> {
+      if (holdsLock) {
+        n2.api().lock("held").acquire();
+      }
+      n1.closeHere();
+      n2.closeHere();
+      return null;
+    });
+    await(n3.saw("stop z"));
+    keep(not(n2.saw("close() returns")), SOON);
+    n3.unblock("stop z");
+    await(n2.saw("close() returns"));
+    keep(not(close.isDone()), SOON);
+    n2.unblock("close() returns");
+
+    await(close.succeeds().and(not(n1.isInView())).and(not(n2.isInView())));
+  }
+
+  private static void closeAll(ScriptedMember caller, List<ScriptedMember> members) {
+    // The history of each member sees only its own close(), so tell it that this work is in one.
+    caller.application().leavesOnClose();
+    members.forEach(ScriptedMember::closeHere);
+    caller.callback("all are closed");
   }
 
   private ScriptedMember closing(WorkKind kind) {
