@@ -3,18 +3,15 @@ package dev.rollcall;
 import java.time.Duration;
 
 /**
- * Receives a member's activity, for counters and timers. Unless documented otherwise, methods are invoked on the
- * member's thread, which also sends heartbeats, so they must not block. They may call non-blocking methods of the
- * member. Exceptions are logged and otherwise ignored.
+ * Receives a member's activity, for counters and timers.
+ *
+ * <p>An implementation <b>must be thread-safe, and must not block</b>. Its methods are invoked concurrently: on the
+ * member's thread, which also sends heartbeats, on the threads that run transactions and callbacks, and on the
+ * application's threads. They may call non-blocking methods of the member. Exceptions are logged and otherwise ignored.
  */
 public interface MemberMetrics {
   /** An implementation that records nothing. */
-  MemberMetrics NONE = new MemberMetrics() {
-    @Override
-    public boolean isThreadSafe() {
-      return true;
-    }
-  };
+  MemberMetrics NONE = new MemberMetrics() {};
 
   /**
    * Invoked when the member has been built and is about to run, on the thread that calls {@code start()}. An exception
@@ -23,15 +20,14 @@ public interface MemberMetrics {
   default void started(ClusterMember member) {}
 
   /**
-   * Invoked when the member has been closed. It first waits up to the step timeout until earlier activity has been
-   * reported. The events that closing causes may follow.
+   * Invoked on the member's thread when the member has been closed. It first waits up to the step timeout until earlier
+   * activity has been reported. The events that closing causes, and steps that were in flight, may follow.
    */
   default void closed() {}
 
   /**
-   * Invoked after each attempt of an action. Steps on actors and elections run on other threads. Unless
-   * {@link #isThreadSafe} returns true, they are queued and reported later on the member's thread; the queue holds
-   * 65,536 steps and drops the excess.
+   * Invoked after each attempt of an action. A step of membership is reported on the member's thread. A step on actors,
+   * elections or locks is reported on the thread that ran its transaction, and its result waits for this method.
    *
    * @param action the name of the action in the specification
    * @param result {@code performed}, {@code unknown}, or the reason for the refusal in lower case
@@ -80,13 +76,8 @@ public interface MemberMetrics {
   default void lockReleased(String lock, Duration held) {}
 
   /**
-   * Returns whether {@link #step} and {@link #moved} may be invoked concurrently from any thread. Invoked once, on the
-   * thread that starts the member.
+   * Invoked on the member's thread when it ran later than scheduled by the given time, because its process or machine
+   * paused.
    */
-  default boolean isThreadSafe() {
-    return false;
-  }
-
-  /** Invoked when the member ran later than scheduled by the given time, because its process or machine paused. */
   default void paused(Duration late) {}
 }

@@ -141,11 +141,6 @@ public final class MembershipMeters implements MemberMetrics, MeterBinder {
   }
 
   @Override
-  public boolean isThreadSafe() {
-    return true;
-  }
-
-  @Override
   public void paused(Duration late) {
     registries.forEach(registry -> Timer.builder("rollcall.pauses")
         .description("How late the member ran after a pause of its process or machine")

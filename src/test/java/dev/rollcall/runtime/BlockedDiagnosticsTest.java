@@ -42,8 +42,11 @@ class BlockedDiagnosticsTest {
   private final RecordingLogger log = new RecordingLogger(this::write);
   private final MemberMetrics metrics = (MemberMetrics) Proxy.newProxyInstance(
       getClass().getClassLoader(), new Class<?>[] {MemberMetrics.class}, (proxy, method, arguments) -> {
-        write();
-        return false;
+        // A real member runs the transactions of actors and elections on threads that stop no work.
+        if (!(method.getName().equals("step") && ((String) arguments[0]).contains("Actor"))) {
+          write();
+        }
+        return null;
       });
   private ManualMember n1;
 

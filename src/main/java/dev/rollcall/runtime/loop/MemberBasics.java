@@ -121,11 +121,6 @@ public class MemberBasics {
     }
 
     @Override
-    public boolean isThreadSafe() {
-      return metrics.isThreadSafe();
-    }
-
-    @Override
     public void paused(Duration late) {
       guarded(() -> metrics.paused(late));
     }

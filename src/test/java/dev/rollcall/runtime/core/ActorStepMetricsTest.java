@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that actor and election steps are reported on the member's thread if the metrics are not thread-safe. */
+/** Tests that actor and election steps are reported to the metrics. */
 class ActorStepMetricsTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
@@ -30,11 +30,8 @@ class ActorStepMetricsTest {
   }
 
   @Test
-  void a_worker_thread_wakes_the_driver_to_report_a_step_to_the_metrics() {
+  void a_step_is_reported_by_the_thread_that_ran_it_without_a_run_of_the_driver() {
     assertThat(n1.driver().actors().activate(CART)).isCompleted();
-    assertThat(actorSteps(n1)).isEmpty();
-    assertThat(n1.wantsToRun()).isTrue();
-    n1.driver().run();
     assertThat(actorSteps(n1)).containsExactly("ActivateActor performed 0");
   }
 
@@ -50,16 +47,5 @@ class ActorStepMetricsTest {
     assertThat(actorSteps(n1)).containsExactly("PlaceActor performed 0", "ActivateActor performed 0",
         "HandOverActors performed 0", "ActivateActor performed 0", "DeactivateActor performed 0");
     assertThat(actorSteps(n2)).containsExactly("ActivateActor placed_elsewhere 0", "ActivateActor performed 0");
-  }
-
-  @Test
-  void queued_step_metrics_are_reported_one_batch_at_a_time_and_are_flushed_on_close() {
-    for (int i = 0; i < 3 * ActorStepMetrics.BATCH; i++) {
-      assertThat(n1.driver().actors().activate(ActorId.of("a" + i))).isCompleted();
-    }
-    assertThat(n1.driver().run()).isZero();
-    assertThat(actorSteps(n1)).hasSize(ActorStepMetrics.BATCH);
-    n1.driver().close();
-    assertThat(actorSteps(n1)).hasSize(3 * ActorStepMetrics.BATCH);
   }
 }

@@ -69,10 +69,13 @@ class GuardedMetricsTest {
   };
 
   @Test
-  void a_member_can_join_and_leave_and_close_even_if_its_metrics_callbacks_throw() throws Exception {
+  void a_member_and_its_actors_elections_and_locks_work_even_if_its_metrics_throw() throws Exception {
     try (MemoryStore store = new MemoryStore();
         ClusterMember member = ClusterMember.builder("c", NodeId.of("n1"), store).metrics(failing).start()) {
       assertThat(member.join().get(30, TimeUnit.SECONDS).contains(NodeId.of("n1"))).isTrue();
+      member.actors().activate(ActorId.of("cart")).get(30, TimeUnit.SECONDS);
+      member.election("reports").campaign().get(30, TimeUnit.SECONDS);
+      member.lock("stock").acquireAsync().get(30, TimeUnit.SECONDS).close();
       member.leave().get(30, TimeUnit.SECONDS);
       assertThat(member.health().settled()).isTrue();
     }

@@ -47,10 +47,9 @@ record Hook(Kind kind, String method) {
         Set.of("leaseLost", "leaseRegained", "superseded", "evicted", "suspected", "missed"), Failure.THROWS,
         Failure.HANGS),
     DRAIN("drain hook", Supplier.class, Set.of(), Failure.values()),
-    /** Metrics must not block. An exception of the first two methods aborts the start; the others need upper layers. */
+    /** Metrics must not block. An exception of the first method aborts the start; the others need upper layers. */
     METRICS("metrics", MemberMetrics.class,
-        Set.of("started", "isThreadSafe", "moved", "startFailed", "elected", "jobFailed", "lockRequested",
-            "lockReleased"),
+        Set.of("started", "moved", "startFailed", "elected", "jobFailed", "lockRequested", "lockReleased"),
         Failure.THROWS),
     /** An executor must not block. */
     EXECUTOR("executor", Executor.class, Set.of(), Failure.THROWS);

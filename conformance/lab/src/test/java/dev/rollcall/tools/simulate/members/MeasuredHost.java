@@ -89,10 +89,4 @@ final class MeasuredHost implements MemberMetrics, MembershipListener {
   public void elected(String election) {
     elected++;
   }
-
-  /** Only one thread of a simulation runs at a time. */
-  @Override
-  public boolean isThreadSafe() {
-    return true;
-  }
 }
