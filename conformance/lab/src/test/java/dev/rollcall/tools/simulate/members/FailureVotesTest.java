@@ -1,9 +1,12 @@
 package dev.rollcall.tools.simulate.members;
 
+import static dev.rollcall.tools.simulate.cluster.Fleets.await;
 import static dev.rollcall.tools.simulate.cluster.Fleets.awaitRecovery;
 import static dev.rollcall.tools.simulate.cluster.Fleets.countSteps;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.rollcall.Election;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
@@ -12,13 +15,21 @@ import dev.rollcall.tools.simulate.cluster.Fleet;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.Fleets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a dead node with enough failure votes is marked as failed, although no node monitors it any more. */
+/**
+ * Tests that a dead node with enough failure votes is marked as failed, although no node monitors it any more, and what
+ * members do while votes are missing.
+ */
 class FailureVotesTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG);
@@ -82,5 +93,64 @@ class FailureVotesTest {
     assertThat(steps).containsEntry("DetectFailure", 2);
     fleet.node(2).start();
     awaitRecovery(fleet);
+  }
+
+  /** Lets each of these nodes lead one more election, and returns the elections, for which the waiter campaigns. */
+  private static List<Election> waitBehind(Fleet fleet, FleetMember waiter, int... leaders) {
+    List<Election> awaited = new ArrayList<>();
+    for (int leader : leaders) {
+      String name = "election" + awaited.size();
+      await(fleet, "a leader", fleet.node(leader).api().election(name).campaign()::isDone, CONFIG.leaseDuration());
+      awaited.add(waiter.api().election(name));
+    }
+    awaited.forEach(Election::campaign);
+    fleet.time().pass(CONFIG.leaseDuration());
+    return awaited;
+  }
+
+  /** Returns the transactions of the only survivor, until its frequent checks for a second vote have ended. */
+  private static long transactionsBehind(int... leaders) {
+    Fleet fleet = Fleets.settled(NODES, false, CONFIG.withVotes(2), 1);
+    FleetMember waiter = fleet.node(1);
+    List<Election> awaited = waitBehind(fleet, waiter, leaders);
+    long before = waiter.store().transactions();
+
+    fleet.members().stream().filter(other -> other != waiter).forEach(FleetMember::crash);
+    fleet.time().pass(SETTINGS.failoverBound(CONFIG).plus(Fleets.polls(fleet, 2)));
+
+    assertThat(awaited).noneMatch(Election::isLeader);
+    long transactions = waiter.store().transactions() - before;
+    fleet.shutDown();
+    return transactions;
+  }
+
+  @Test
+  void four_dead_leaders_that_lack_a_vote_are_checked_about_as_often_as_one() {
+    assertThat(transactionsBehind(2, 3, 4, 5)).isCloseTo(transactionsBehind(2, 2, 2, 2), withinPercentage(50));
+  }
+
+  @Test
+  @Tag("slow")
+  void a_waiter_succeeds_three_dead_leaders_soon_after_their_second_vote() {
+    assertThat(LongStream.rangeClosed(1, 16).mapToObj(FailureVotesTest::takeoverTime))
+        .allSatisfy(took -> assertThat(took).isLessThan(SETTINGS.failoverBound(CONFIG)));
+  }
+
+  private static Duration takeoverTime(long seed) {
+    Fleet fleet = Fleets.checked(CONFIG.withVotes(2), false, seed);
+    Random random = new Random(seed);
+    // Members that start at different times poll, and so vote, at different times.
+    for (int i = 0; i < 7; i++) {
+      fleet.add().start();
+      fleet.time().pass(Duration.ofMillis(500 + random.nextInt(2_500)));
+    }
+    List<Election> awaited = waitBehind(fleet, fleet.node(7), 2, 4, 6);
+
+    IntStream.of(2, 4, 6).forEach(leader -> fleet.node(leader).crash());
+    Duration took = fleet.passUntil(() -> awaited.stream().allMatch(Election::isLeader), Duration.ofMinutes(1))
+        .orElseThrow();
+
+    fleet.shutDown();
+    return took;
   }
 }
