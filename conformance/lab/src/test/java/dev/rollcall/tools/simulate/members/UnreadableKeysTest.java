@@ -123,6 +123,18 @@ class UnreadableKeysTest {
     assertRetriesGoOn();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_leave_ends_soon_after_the_drain_timeout_although_the_drain_cannot_read_the_hosts(boolean hangs) {
+    startThree();
+    makeUnreadable("hosts", hangs);
+
+    CompletableFuture<?> left = fleet.node(3).leave();
+
+    Fleets.await(fleet, "the leave", left::isDone, fleet.settings().drainTimeout().plus(CONFIG.leaseDuration()));
+    assertThat(left).isCompleted();
+  }
+
   /** Here a step fails, which throws nothing. */
   @Test
   void a_candidate_whose_election_cannot_read_its_keys_backs_off() {
