@@ -59,7 +59,8 @@ public enum Guarantee {
   READABLE_ROLES_FAIL_OVER(Kind.PROMISE),
   /**
    * While one kind of key has a fault, a member runs at most five times its idle transactions, however many names are
-   * affected. First attempts and failed heartbeats do not count.
+   * affected. Under other or further faults, including throttling, it runs at most twenty times as many. First attempts
+   * and failed heartbeats do not count.
    */
   RETRIES_BACK_OFF(Kind.PROMISE),
 

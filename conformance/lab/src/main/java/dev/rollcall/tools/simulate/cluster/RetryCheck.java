@@ -29,7 +29,7 @@ import java.util.Set;
  */
 final class RetryCheck {
   private static final int WINDOW_LEASES = 3;
-  /** The limit while one kind of key has a fault, as a multiple of the idle transactions. */
+  /** The limit while the only fault is of one kind of key, as a multiple of the idle transactions. */
   private static final int MAX_MULTIPLE_FOR_ONE_KIND = 5;
   /** The limit at any time. Wider faults can make every task retry at once. */
   private static final int MAX_MULTIPLE = 20;
@@ -102,7 +102,8 @@ final class RetryCheck {
         return;
       }
       always.count(member);
-      if (faults.areOfOneKindOfKey()) {
+      // A link that throttles read versions is a second fault: each transaction may then begin with an empty commit.
+      if (faults.areOfOneKindOfKey() && member.latency().readVersion().isZero()) {
         forOneKind.count(member);
       }
     }

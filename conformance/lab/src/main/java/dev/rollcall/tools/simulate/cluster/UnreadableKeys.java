@@ -30,6 +30,11 @@ public final class UnreadableKeys {
   public static final SortedMap<String, KeyRange> KINDS = allKinds();
   /** The kinds that a member reads to renew its lease and to monitor others. */
   public static final Set<String> NEEDED_BY_EVERY_ROLE = Set.of("nodes", "heartbeats", "suspicions", "primary");
+  /**
+   * The kinds that a failed member reads before it rejoins. It learns whether it was evicted and whether the store has
+   * lost commits, and counts its failure.
+   */
+  public static final Set<String> NEEDED_TO_REJOIN = Set.of("evictions", "failures", "incarnation");
 
   /** For each range, {@link InjectedFault#FAIL_READS} or {@link InjectedFault#HANG_READS}. */
   private final Map<KeyRange, InjectedFault> faults = new HashMap<>();
@@ -81,7 +86,15 @@ public final class UnreadableKeys {
   }
 
   boolean stopsEveryRole() {
-    return !faults.isEmpty() && NEEDED_BY_EVERY_ROLE.stream().map(KINDS::get).anyMatch(this::overlaps);
+    return includesAny(NEEDED_BY_EVERY_ROLE);
+  }
+
+  boolean stopsRejoin() {
+    return includesAny(NEEDED_TO_REJOIN);
+  }
+
+  private boolean includesAny(Set<String> kinds) {
+    return !faults.isEmpty() && kinds.stream().map(KINDS::get).anyMatch(this::overlaps);
   }
 
   private boolean overlaps(KeyRange range) {

@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ActorId;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
@@ -33,6 +34,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -147,23 +150,53 @@ class FairnessCheckTest {
         .withLinks(List.of(new Latency(Duration.ofMillis(400), Duration.ZERO))));
   }
 
-  private static Schedule crashWhileHanging(String kind) {
-    return schedule(3, new Entry(Duration.ofSeconds(5), ScheduledAction.HANG_READS, List.of(), kind),
-        at(20, ScheduledAction.NODE_CRASH, "n1"));
+  private static Entry unreadable(int seconds, ScheduledAction fault, String kind) {
+    return new Entry(Duration.ofSeconds(seconds), fault, List.of(), kind);
   }
 
-  @Test
-  void unreadable_keys_do_not_excuse_a_step_that_does_not_need_them() {
-    assertOmissionIsFound("ElectPrimary", crashWhileHanging("arrivals"));
+  /** The primary is paused until it has been replaced and marked as failed. */
+  private static Schedule failureWhileHanging(String kind) {
+    return schedule(3, unreadable(5, ScheduledAction.HANG_READS, kind), at(10, ScheduledAction.NODE_PAUSE, "n1"),
+        at(65, ScheduledAction.NODE_RESUME, "n1"));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"heartbeats", "view_number"})
+  @CsvSource({"ElectPrimary, arrivals", "ElectPrimary, evictions", "NodeRecover, arrivals"})
+  void unreadable_keys_do_not_excuse_a_step_that_does_not_need_them(String action, String kind) {
+    assertOmissionIsFound(action, failureWhileHanging(kind));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"heartbeats", "view_number", "evictions", "failures", "incarnation"})
   void unreadable_keys_excuse_the_steps_that_need_them(String kind) {
-    Simulation simulation = new Simulation(crashWhileHanging(kind), MemberActions.STANDARD, false);
+    Simulation simulation = new Simulation(failureWhileHanging(kind), MemberActions.STANDARD, false);
 
     assertThat(simulation.run().violations()).isEmpty();
     assertThat(simulation.fleet().injectedFaults()).containsKey(InjectedFault.HANG_READS);
+  }
+
+  /** No step of membership reads the keys of elections, and without those of every role the rule does not apply. */
+  static Stream<Arguments> faultsOfOneKind() {
+    return UnreadableKeys.KINDS.keySet().stream()
+        .filter(kind -> !kind.startsWith("elections/") && !UnreadableKeys.NEEDED_BY_EVERY_ROLE.contains(kind))
+        .flatMap(kind -> Stream.of(ScheduledAction.HANG_READS, ScheduledAction.FAIL_READS)
+            .map(fault -> Arguments.of(fault, kind)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faultsOfOneKind")
+  @Tag("slow")
+  void members_join_fail_leave_and_crash_without_a_violation_while_one_kind_of_key_stays_unreadable(
+      ScheduledAction fault, String kind) {
+    List<Entry> entries = List.of(at(5, ScheduledAction.NODE_LEAVE, "n5"),
+        new Entry(Duration.ofSeconds(6), ScheduledAction.ACTIVATE_ACTOR, List.of(NodeId.of("n3")), ActorId.of("cart")),
+        unreadable(10, fault, kind), at(12, ScheduledAction.NODE_JOIN, "n5"),
+        at(15, ScheduledAction.NODE_PAUSE, "n2"), at(60, ScheduledAction.NODE_RESUME, "n2"),
+        at(65, ScheduledAction.NODE_LEAVE, "n3"), at(70, ScheduledAction.NODE_CRASH, "n1"));
+    boolean hasProbes = fault == ScheduledAction.FAIL_READS;
+    Schedule lasting = new Schedule(1, 5, MembershipConfig.DEFAULT, hasProbes, Duration.ofMinutes(5), entries);
+
+    assertThat(violations(lasting, MemberActions.STANDARD)).isEmpty();
   }
 
   @Test

@@ -152,17 +152,25 @@ class SimulationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 18, ''", "0, 22, RetriesBackOff", "1, 4, ''", "1, 6, RetriesBackOff", "2, 18, ''",
-      "2, 22, RetriesBackOff"})
-  void a_member_may_run_twenty_times_its_idle_transactions_but_five_times_while_one_kind_of_key_fails(
-      int unreadableKinds, int multiple, String broken) {
+  @CsvSource({"0, INSTANT, 18, ''", "0, INSTANT, 22, RetriesBackOff", "1, INSTANT, 4, ''",
+      "1, INSTANT, 6, RetriesBackOff", "2, INSTANT, 18, ''", "2, INSTANT, 22, RetriesBackOff",
+      "1, DISTANT, 6, RetriesBackOff", "1, THROTTLED, 18, ''", "1, THROTTLED, 22, RetriesBackOff"})
+  void a_member_may_run_twenty_times_its_idle_transactions_but_five_times_if_only_one_kind_of_key_fails(
+      int unreadableKinds, String link, int multiple, String broken) {
+    Latency latency = switch (link) {
+      case "DISTANT" -> new Latency(Duration.ofMillis(1), Duration.ZERO);
+      case "THROTTLED" -> new Latency(Duration.ofMillis(1), Duration.ofMillis(1));
+      default -> Latency.NONE;
+    };
     MemberBuild hasty = assembly -> MemberActions.STANDARD.start(Builds.with(assembly, "settings",
         assembly.settings().withHeartbeatInterval(assembly.settings().heartbeatInterval().dividedBy(multiple))));
     Schedule idle = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(80),
         Stream.of("journal", "receipts").limit(unreadableKinds)
             .map(kind -> at(0, ScheduledAction.FAIL_READS, kind, N1)).toList());
 
-    assertThat(String.join(",", new Simulation(idle, hasty, false).run().broken())).isEqualTo(broken);
+    SimulationResult result = new Simulation(idle.withLinks(List.of(latency)), hasty, false).run();
+
+    assertThat(String.join(",", result.broken())).isEqualTo(broken);
   }
 
   /** After the restarts, n2 is Joining while every heartbeat fails. Its attempts take longer than their backoff. */
