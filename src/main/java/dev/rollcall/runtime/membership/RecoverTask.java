@@ -16,6 +16,8 @@ import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.view.ViewSync;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.timing.Backoff;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,6 +38,7 @@ public final class RecoverTask extends MemberTask {
   private final RejoinDelay rejoinDelay;
   private final ViewSync viewSync;
   private final Deadline lossReported = clock.deadline();
+  private final Backoff countBackoff = member.retryBackoff();
 
   public RecoverTask(MemberContext member, ViewSync viewSync, RejoinDelay rejoinDelay) {
     super(member, "the membership data", member.clock.backoff());
@@ -69,6 +72,7 @@ public final class RecoverTask extends MemberTask {
     if (!member.isExpelled()) {
       deadline.now();
       backoff.reset();
+      countBackoff.reset();
       return Deadline.NEVER;
     }
     if (deadline.isDue()) {
@@ -84,13 +88,23 @@ public final class RecoverTask extends MemberTask {
         return 0;
       }
       boolean superseded = !own.isLost && (isAlive || record != null && record.incarnation() > incarnation);
-      if (!superseded && !rejoinDelay.count(incarnation)) {
+      if (!superseded && !countFailure(incarnation)) {
         return deadline.left();
       }
       MembershipView view = member.process().view();
       member.take(NodeRecover.class, outcome -> recovered(outcome, superseded, own, incarnation, view));
     }
     return deadline.left();
+  }
+
+  private boolean countFailure(long incarnation) {
+    try {
+      return rejoinDelay.count(incarnation);
+    } catch (StoreUnavailableException e) {
+      // The store has just answered, so probably only this key is unreadable. The pace for an outage would flood it.
+      deadline.in(countBackoff.next());
+      throw e;
+    }
   }
 
   private Own read(Registry registry, long incarnation) {

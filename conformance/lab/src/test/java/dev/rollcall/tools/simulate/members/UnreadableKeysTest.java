@@ -6,6 +6,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.Complaint;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeState;
 import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -133,6 +135,28 @@ class UnreadableKeysTest {
 
     Fleets.await(fleet, "the leave", left::isDone, fleet.settings().drainTimeout().plus(CONFIG.leaseDuration()));
     assertThat(left).isCompleted();
+  }
+
+  static Set<String> neededToRejoin() {
+    return UnreadableKeys.NEEDED_TO_REJOIN;
+  }
+
+  /** The rule of fair steps excuses this wait, so each of the kinds must really be needed. */
+  @ParameterizedTest
+  @MethodSource("neededToRejoin")
+  void a_failed_member_rejoins_only_once_it_can_read_the_keys_that_it_needs(String kind) {
+    startThree();
+    FleetMember failed = fleet.node(3);
+    BooleanSupplier isFailed = () -> fleet.registry().state(failed.node()) == NodeState.FAILED;
+    failed.pause();
+    Fleets.await(fleet, "the failure", isFailed, MINUTE);
+    makeUnreadable(kind, false);
+
+    failed.resume();
+
+    assertThat(fleet.passUntil(() -> !isFailed.getAsBoolean(), MINUTE)).isEmpty();
+    heal();
+    Fleets.awaitRecovery(fleet);
   }
 
   /** Here a step fails, which throws nothing. */
