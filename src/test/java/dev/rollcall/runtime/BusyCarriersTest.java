@@ -81,10 +81,16 @@ class BusyCarriersTest {
       });
       Latches.await(leads);
 
+      // Let the short timers of the campaign expire, or the timer thread would ask for the lock before the caller.
+      nanos.addAndGet(LEASE.dividedBy(10).toNanos());
+      Thread caller = Thread.startVirtualThread(() -> {
+        Latches.await(holds);
+        member.actors().count();
+      });
+      await("the caller is ready").until(() -> caller.getState() == Thread.State.TIMED_WAITING);
       Thread.ofPlatform().daemon().name(HOLDER).start(() -> member.lock("a").acquireAsync());
-      Latches.await(holds);
-      Thread caller = Thread.startVirtualThread(() -> member.lock("b").acquireAsync());
-      await("the caller waits").until(() -> caller.getState() != Thread.State.RUNNABLE);
+      await("the caller waits")
+          .until(() -> isInOwner(caller.getStackTrace()) && caller.getState() != Thread.State.RUNNABLE);
       occupyCarrier().get(1, MINUTES);
       await("the loop and the timer wait").until(() -> Thread.getAllStackTraces().entrySet().stream()
           .filter(each -> each.getKey().getName().matches("rollcall-shop-n1(-timer)?") && isInOwner(each.getValue()))

@@ -12,28 +12,34 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class OwnerOnFullHeapTest {
   /** The caller stays interpreted, so that the JVM cannot drop its handler. */
-  private static final String OPTIONS = "-Xmx16m -XX:+UseSerialGC -Xbatch -XX:TieredStopAtLevel=4"
+  private static final String OPTIONS = "-Xmx8m -XX:+UseSerialGC -Xbatch -XX:TieredStopAtLevel=4"
       + " -XX:CompileCommand=exclude,*Main::main";
 
   static final class Main {
     private static final int CALLS_UNTIL_COMPILED = 200_000;
+    private static final int LENGTH = 2;
     private static Object[] retained;
 
     private Main() {}
 
-    private static void retain(Owner owner) {
-      owner.change(() -> retained = new Object[] {retained});
+    /** The compiler optimizes some objects of this call away, so the JVM has to allocate them on a full heap. */
+    private static void retain(Owner owner, int length) {
+      owner.change(() -> {
+        Object[] next = new Object[length];
+        next[0] = retained;
+        retained = next;
+      });
     }
 
     public static void main(String[] args) {
       Owner owner = new Owner(() -> new ClockReading(System.nanoTime(), 0), () -> {}, null, _ -> {});
       for (int i = 0; i < CALLS_UNTIL_COMPILED; i++) {
-        retain(owner);
+        retain(owner, LENGTH);
         retained = null;
       }
       try {
         while (true) {
-          retain(owner);
+          retain(owner, LENGTH);
         }
       } catch (OutOfMemoryError _) {
         retained = null;
