@@ -3,52 +3,76 @@ package dev.rollcall.concurrent;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.UndeclaredThrowableException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * The lock for all state that a member's loop or timer shares with the application's threads.
+ * The lock for all state that a member's loop or timer shares with the application's threads. A member that waited for
+ * a virtual thread would neither renew its lease nor stop its work while all carriers are busy. Two rules prevent that:
  *
- * <p>When a monitor or a plain {@link ReentrantLock} is released, it wakes only one waiter. If that is a virtual thread
- * and all carriers are busy, the other waiters stay blocked although the lock is free. The member would then neither
- * renew its lease nor stop its work. So a platform thread that waits in {@link #lock} also tries again by itself. The
- * other inherited ways to wait, including conditions, do not.
+ * <ul>
+ *   <li>Waiters try again by themselves. A released monitor or {@link ReentrantLock} wakes only one waiter, and if that
+ *       has no carrier, the others stay blocked although the lock is free.
+ *   <li>A virtual thread that holds a mutex spins for another one, so that it keeps its carrier. Code under an inner
+ *       mutex must therefore be short, and must not block.
+ * </ul>
+ *
+ * <p>Use only {@link #lock}, {@link #unlock} and {@link #call}. The other inherited ways to wait break these rules.
  */
 public final class Mutex extends ReentrantLock {
   private static final long serialVersionUID = 1L;
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  /** Thousands of virtual threads may be waiting, and a retry helps only one that is pinned to its carrier. */
+  private static final long VIRTUAL_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** The locks that a virtual thread holds, over all mutexes. */
+  private static final ThreadLocal<Holds> HOLDS = ThreadLocal.withInitial(Holds::new);
 
   /** {@link Supplier#get}. The field is not final, because the JIT compiler inlines calls through a constant handle. */
   @SuppressWarnings("FieldCanBeFinal")
   private static MethodHandle getter = findGetter();
 
-  @Override
-  public void lock() {
-    if (tryLock()) {
-      return;
-    }
-    if (Thread.currentThread().isVirtual()) {
-      // A retry would need a carrier too, and thousands of these threads may be waiting.
-      super.lock();
-    } else {
-      lockWithRetries();
-    }
+  private static final class Holds {
+    private int count;
   }
 
-  private void lockWithRetries() {
+  @Override
+  public void lock() {
+    if (!Thread.currentThread().isVirtual()) {
+      lockWithRetries(RETRY_NANOS);
+      return;
+    }
+    Holds holds = HOLDS.get();
+    if (holds.count == 0) {
+      lockWithRetries(VIRTUAL_RETRY_NANOS);
+    } else {
+      while (!tryLock()) {
+        Thread.onSpinWait();
+      }
+    }
+    holds.count++;
+  }
+
+  private void lockWithRetries(long intervalNanos) {
     boolean wasInterrupted = false;
-    boolean isHeld = false;
+    boolean isHeld = tryLock();
     while (!isHeld) {
       try {
-        isHeld = tryLock(RETRY_NANOS, TimeUnit.NANOSECONDS);
+        isHeld = tryLock(intervalNanos, TimeUnit.NANOSECONDS);
       } catch (InterruptedException e) {
         wasInterrupted = true;
       }
     }
     if (wasInterrupted) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void unlock() {
+    super.unlock();
+    if (Thread.currentThread().isVirtual()) {
+      HOLDS.get().count--;
     }
   }
 
@@ -70,14 +94,13 @@ public final class Mutex extends ReentrantLock {
     });
   }
 
+  /** Throws whatever the code throws, unchanged. Callers infer {@code X} as an unchecked exception. */
   @SuppressWarnings("unchecked")
-  private static <T> T inOwnFrame(Supplier<T> code) {
+  private static <T, X extends Throwable> T inOwnFrame(Supplier<T> code) throws X {
     try {
       return (T) getter.invokeExact(code);
-    } catch (RuntimeException | Error e) {
-      throw e;
     } catch (Throwable e) {
-      throw new UndeclaredThrowableException(e);
+      throw (X) e;
     }
   }
 
@@ -85,7 +108,7 @@ public final class Mutex extends ReentrantLock {
     try {
       return MethodHandles.publicLookup().findVirtual(Supplier.class, "get", MethodType.methodType(Object.class));
     } catch (ReflectiveOperationException e) {
-      throw new LinkageError("Supplier has no method get", e);
+      throw new IllegalStateException("every Java platform has Supplier.get", e);
     }
   }
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.concurrent.Mutex;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.store.fdb.ChildJvm;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -142,6 +144,63 @@ class BusyCarriersTest {
   void a_virtual_thread_that_creates_a_thread_of_the_member_does_not_block_the_next_one() throws Exception {
     try (ChildJvm child = ChildJvm.start(VirtualCreator.class, ONE_CARRIER)) {
       assertThat(child.finish()).contains("listener");
+    }
+  }
+
+  /** A virtual thread holds one mutex and needs a second, and another takes the carrier as soon as that is free. */
+  static final class NestedWaiter {
+    void main() throws Exception {
+      Mutex outer = new Mutex();
+      Mutex inner = new Mutex();
+      CompletableFuture<CompletableFuture<Void>> occupied = new CompletableFuture<>();
+      inner.lock();
+      Thread caller = Thread.startVirtualThread(() -> outer.call(() -> {
+        occupied.complete(occupyCarrier());
+        return inner.call(() -> true);
+      }));
+      CompletableFuture<Void> isOccupied = occupied.get(1, MINUTES);
+      await("the caller waits for the second mutex")
+          .until(() -> Stream.of(caller.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("lock")));
+      inner.unlock();
+      isOccupied.get(1, MINUTES);
+
+      System.out.println(outer.isLocked() ? "held" : "free");
+    }
+  }
+
+  @Test
+  void a_virtual_thread_keeps_its_carrier_while_it_holds_a_mutex() throws Exception {
+    try (ChildJvm child = ChildJvm.start(NestedWaiter.class, ONE_CARRIER)) {
+      assertThat(child.finish()).contains("free");
+    }
+  }
+
+  /** A virtual thread that is pinned to the carrier waits behind one that needs that carrier. */
+  static final class PinnedWaiter {
+    private static final Mutex MUTEX = new Mutex();
+
+    /** A static initializer pins its thread. */
+    private static final class Lazy {
+      private static final String VALUE = MUTEX.call(() -> "initialized");
+    }
+
+    void main() throws Exception {
+      MUTEX.lock();
+      Thread first = Thread.startVirtualThread(() -> MUTEX.call(() -> true));
+      await("the first thread waits").until(() -> MUTEX.hasQueuedThread(first));
+      FutureTask<String> value = new FutureTask<>(() -> Lazy.VALUE);
+      Thread pinned = Thread.startVirtualThread(value);
+      await("the pinned thread waits").until(() -> MUTEX.hasQueuedThread(pinned));
+      MUTEX.unlock();
+
+      System.out.println(value.get(1, MINUTES));
+    }
+  }
+
+  @Test
+  void a_pinned_virtual_thread_gets_a_free_mutex() throws Exception {
+    try (ChildJvm child = ChildJvm.start(PinnedWaiter.class, ONE_CARRIER)) {
+      assertThat(child.finish()).contains("initialized");
     }
   }
 }

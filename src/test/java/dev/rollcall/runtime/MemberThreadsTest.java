@@ -1,7 +1,6 @@
 package dev.rollcall.runtime;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.rollcall.runtime.dispatch.Purpose;
 import dev.rollcall.runtime.loop.FailureLog;
@@ -30,23 +29,30 @@ class MemberThreadsTest {
   }
 
   private void shutDownWhileAThreadIsCreated(Executor executor) {
-    FutureTask<Void> first = new FutureTask<>(() -> executor.execute(() -> {}), null);
-    Thread caller = new Thread(first);
+    CountDownLatch isCreating = new CountDownLatch(1);
+    CountDownLatch mayCreate = new CountDownLatch(1);
+    // The supervisor constructs a thread on the calling thread, which copies the caller's inheritable values.
+    InheritableThreadLocal<Boolean> obstacle = new InheritableThreadLocal<>() {
+      @Override
+      protected Boolean childValue(Boolean value) {
+        isCreating.countDown();
+        Latches.await(mayCreate);
+        return value;
+      }
+    };
+    FutureTask<Void> first = new FutureTask<>(() -> {
+      obstacle.set(true);
+      executor.execute(() -> {});
+    }, null);
     CountDownLatch hasRun = new CountDownLatch(1);
-    // The supervisor creates threads under its monitor.
-    synchronized (supervisor) {
-      caller.start();
-      await("the first call waits for its thread").until(() -> isCreatingThread(caller));
-      executor.execute(hasRun::countDown);
-      platform.shutdown().run();
-    }
+    new Thread(first).start();
+    Latches.await(isCreating);
+
+    executor.execute(hasRun::countDown);
+    platform.shutdown().run();
+    mayCreate.countDown();
 
     assertThatThrownBy(first::get).hasCauseInstanceOf(RejectedExecutionException.class);
     Latches.await(hasRun);
-  }
-
-  private static boolean isCreatingThread(Thread caller) {
-    StackTraceElement[] stack = caller.getStackTrace();
-    return stack.length > 0 && stack[0].getClassName().equals(Supervisor.class.getName());
   }
 }
