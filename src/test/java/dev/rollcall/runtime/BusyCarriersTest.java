@@ -154,15 +154,17 @@ class BusyCarriersTest {
       Mutex inner = new Mutex();
       CompletableFuture<CompletableFuture<Void>> occupied = new CompletableFuture<>();
       inner.lock();
-      Thread caller = Thread.startVirtualThread(() -> outer.call(() -> {
-        occupied.complete(occupyCarrier());
-        return inner.call(() -> true);
-      }));
-      CompletableFuture<Void> isOccupied = occupied.get(1, MINUTES);
-      await("the caller waits for the second mutex")
-          .until(() -> Stream.of(caller.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("lock")));
-      inner.unlock();
-      isOccupied.get(1, MINUTES);
+      try {
+        Thread caller = Thread.startVirtualThread(() -> outer.call(() -> {
+          occupied.complete(occupyCarrier());
+          return inner.call(() -> true);
+        }));
+        await("the caller waits for the second mutex").until(() -> occupied.isDone()
+            && Stream.of(caller.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("lock")));
+      } finally {
+        inner.unlock();
+      }
+      occupied.get().get(1, MINUTES);
 
       System.out.println(outer.isLocked() ? "held" : "free");
     }
@@ -185,13 +187,16 @@ class BusyCarriersTest {
     }
 
     void main() throws Exception {
-      MUTEX.lock();
-      Thread first = Thread.startVirtualThread(() -> MUTEX.call(() -> true));
-      await("the first thread waits").until(() -> MUTEX.hasQueuedThread(first));
       FutureTask<String> value = new FutureTask<>(() -> Lazy.VALUE);
-      Thread pinned = Thread.startVirtualThread(value);
-      await("the pinned thread waits").until(() -> MUTEX.hasQueuedThread(pinned));
-      MUTEX.unlock();
+      MUTEX.lock();
+      try {
+        Thread first = Thread.startVirtualThread(() -> MUTEX.call(() -> true));
+        await("the first thread waits").until(() -> MUTEX.hasQueuedThread(first));
+        Thread pinned = Thread.startVirtualThread(value);
+        await("the pinned thread waits").until(() -> MUTEX.hasQueuedThread(pinned));
+      } finally {
+        MUTEX.unlock();
+      }
 
       System.out.println(value.get(1, MINUTES));
     }
