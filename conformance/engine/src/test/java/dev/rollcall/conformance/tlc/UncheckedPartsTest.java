@@ -151,21 +151,26 @@ class UncheckedPartsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"x", "<<x>>", "some"})
-  void a_subscript_that_lacks_a_variable_is_refused_in_every_run(String subscript) throws IOException {
-    TlcRun run = withSubscript(subscript);
-    assertRefused(run, "M.cfg", 1, "in Both, the subscript", "includes the variable z");
-    assertRefused(run.withoutProperties(), "M.cfg", 1, "includes the variable z");
+  void a_subscript_that_lacks_a_variable_is_refused_with_a_property(String subscript) throws IOException {
+    assertRefused(withSubscript(subscript, "PROPERTY Moves"), "M.cfg", 1, "in Both, the subscript",
+        "includes the variable z");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"<<x, z>>", "<<some, z>>"})
   void a_subscript_with_all_variables_is_accepted(String subscript) throws IOException {
-    assertThat(Tlc.check(withSubscript(subscript)).outcome()).isEqualTo(new Outcome.Passed());
+    assertThat(Tlc.check(withSubscript(subscript, "PROPERTY Moves")).outcome()).isEqualTo(new Outcome.Passed());
   }
 
-  private TlcRun withSubscript(String subscript) throws IOException {
-    return model("VARIABLE z\nsome == <<x>>\nBoth == x = 0 /\\ z = 0 /\\ [][Next /\\ z' = x]_" + subscript,
-        "SPECIFICATION Both");
+  @ParameterizedTest
+  @ValueSource(strings = {"x", "[a |-> x, b |-> z]", "(LET all == <<x, z>> IN all)"})
+  void invariants_are_checked_whatever_the_subscript_is(String subscript) throws IOException {
+    assertThat(Specs.violated(Tlc.check(withSubscript(subscript, "INVARIANT Low"))).property()).isEqualTo("Low");
+  }
+
+  private TlcRun withSubscript(String subscript, String checked) throws IOException {
+    return model("VARIABLE z\nsome == <<x>>\nLow == z < 2\nMoves == [][x' # x]_x\n"
+        + "Both == x = 0 /\\ z = 0 /\\ [][Next /\\ z' = x]_" + subscript, "SPECIFICATION Both\n" + checked);
   }
 
   @ParameterizedTest
