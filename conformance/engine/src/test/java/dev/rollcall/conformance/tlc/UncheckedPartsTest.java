@@ -91,7 +91,7 @@ class UncheckedPartsTest {
       "(x = 0 => [](x < 2))", "(x = 0 => [][x' # 2]_x)", "Always(x < 2)", "I!Stays", "LET S == [](x < 2) IN S",
       "\\A n \\in {2} : WF_x(Next) /\\ [](x # n)", "IF x = 0 THEN [](x < 2) ELSE TRUE", "(x # 0 \\/ [](x < 2))",
       "CASE x = 1 -> TRUE [] OTHER -> [](x < 2)", "~<>(x = 2)", "[](x = 1 => [](x = 1))", "[](x < 2 /\\ <>(x = 0))",
-      "All(2)"})
+      "All(2)", "~(<>(x = 1) /\\ <>(x = 2))", "(<>(x = 2) => x = 1)"})
   void a_further_safety_conjunct_of_the_specification_is_refused(String conjunct) throws IOException {
     // TLC 1.8.0 refuses some of these itself.
     assertThat(Specs.error(Tlc.check(withConjunct(conjunct))).message())

@@ -38,16 +38,18 @@ class LogPropertiesTest {
       NotFromOne == [][x # 1]_x
       EachNotFromOne == \\A n \\in {1} : [][x # n]_x
       LetNotTwo == LET k == 2 IN [](x # k)
-      LetNotFromOne == LET P == NotFromOne IN P /\\ <>(x = 99)
-      NeverTwo == ~<>(x = 2)
-      Conditional == People # {} => NotFromOne
-      StaysHigh == [](x = 2 => [](x >= 2))
+      LetNotFromOne == LET R == NotFromOne IN R /\\ <>(x = 99)
       Divides == 4 \\div (1 - x) # 99
       Refined == x \\in {0, 10} /\\ NotFromOne /\\ <>(x = 99)
       StartsLow == x = 0 /\\ [][TRUE]_x
       Negative == x < 0
       Arrives == <>(x = 99)
       Swap == {[p \\in People |-> CHOOSE q \\in People : q # p]}
+      P == x = 1
+      Q == x = 2
+      RECURSIVE Visits(_)
+      Visits(n) == IF n = 0 THEN TRUE ELSE <>(x = n) /\\ Visits(n - 1)
+      Formula == %s
       ====
       """;
 
@@ -55,7 +57,11 @@ class LogPropertiesTest {
   private Path temp;
 
   private TlcRun model(String properties) throws IOException {
-    return TlcRun.of(Files.writeString(temp.resolve("Stairs.tla"), SPEC),
+    return model("TRUE", properties);
+  }
+
+  private TlcRun model(String formula, String properties) throws IOException {
+    return TlcRun.of(Files.writeString(temp.resolve("Stairs.tla"), SPEC.formatted(formula)),
         Files.writeString(temp.resolve("Stairs.cfg"), "SPECIFICATION Spec CONSTANT People = {a, b} " + properties));
   }
 
@@ -148,10 +154,28 @@ class LogPropertiesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"NeverTwo", "Conditional", "StaysHigh"})
-  void a_safety_property_of_another_form_is_refused_and_not_listed_as_liveness(String name) {
-    assertThatThrownBy(() -> validate("PROPERTY " + name, Set.of(), "Up")).isInstanceOf(SpecErrorException.class)
-        .hasMessageContaining("this part of " + name + " forbids states or steps");
+  @ValueSource(strings = {"~<>P", "People # {} => NotFromOne", "[](P => []Q)", "~(<>P /\\ <>Q)", "~(<>P \\/ []Q)",
+      "~<>(P /\\ <>Q)", "~~[]P", "~(P => []Q)", "~(<>P => <>Q)", "<>P => Q", "<>P => []Q", "<>P => FALSE",
+      "[](<>P => Q)", "[](P => Q /\\ <>P)", "P => Q /\\ <>P", "P <=> <>Q", "[]P <=> <>Q", "~(<>P <=> <>Q)",
+      "~\\E n \\in {1, 2} : <>(x = n)", "~\\A n \\in {1, 2} : <>(x = n)", "\\E n \\in {1, 2} : x = n /\\ <>P",
+      "[](\\E n \\in 1..x : <>(x = n))", "~(\\A n \\in 1..x : [](x # n))", "IF P THEN <>Q ELSE x = 3",
+      "CASE P -> <>Q [] OTHER -> ~<>Q", "~Visits(2)", "\\EE y : [](y = x /\\ y < 2)", "[]P -+-> []Q"})
+  void a_safety_property_of_another_form_is_refused_and_not_listed_as_liveness(String formula) {
+    assertThatThrownBy(() -> uncheckedLiveness(formula)).isInstanceOf(SpecErrorException.class)
+        .hasMessageContaining("this part of Formula forbids states or steps");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<>P", "~[]P", "P ~> Q", "[]<>P", "<>[]P", "~<>[]P", "[](P => <>Q)", "<>(P /\\ []Q)",
+      "~([]P /\\ <>Q)", "[]P \\/ <>Q", "[]P => []Q", "<>P => <>Q", "<>P <=> <>Q", "WF_x(Up) => []<><<Leap>>_x",
+      "\\E n \\in {1, 2} : <>(x = n)", "IF People = {} THEN TRUE ELSE SF_x(Up)", "CASE P -> <>Q [] OTHER -> TRUE",
+      "Visits(2)"})
+  void a_property_that_no_finite_log_can_violate_is_listed_as_liveness(String formula) throws IOException {
+    assertThat(uncheckedLiveness(formula)).containsExactly("Formula");
+  }
+
+  private List<String> uncheckedLiveness(String formula) throws IOException {
+    return TraceValidator.load(model(formula, "PROPERTY Formula"), Set.of(), TraceValidator::uncheckedLiveness);
   }
 
   @Test

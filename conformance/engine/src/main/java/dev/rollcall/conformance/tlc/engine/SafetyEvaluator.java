@@ -46,7 +46,7 @@ final class SafetyEvaluator implements SafetyProperties {
       invariants.add(new PropertyPart(property, always));
     } else if (QuantifiedSteps.isStep(conjunct.pred)) {
       steps.add(new PropertyPart(property, always));
-    } else if (new TemporalForms(tool).safetyParts(conjunct).findAny().isPresent()) {
+    } else if (new TemporalForms(tool).hasSafetyPart(conjunct)) {
       throw UncheckedParts.at(conjunct.pred, "this part of " + property + " forbids states or steps, but in a form "
           + "that cannot be checked on a log. Write it as a conjunct []P or [][A]_v, or validate with a configuration "
           + "without " + property);

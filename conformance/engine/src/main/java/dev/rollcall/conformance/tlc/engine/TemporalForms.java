@@ -24,11 +24,10 @@ import tlc2.value.impl.LazyValue;
 
 /** Classifies formulas by their form. It looks through definitions, instances and the configuration's overrides. */
 record TemporalForms(FastTool tool) {
-  /** The operators of which each operand can be required by itself, at least under some condition. */
-  private static final Set<String> COMBINING = Set.of("$ConjList", "\\land", "$BoundedForall", "$UnboundedForall",
-      "$BoundedExists", "$UnboundedExists", "$IfThenElse", "$Case", "$Pair");
-  private static final Set<String> DISJUNCTION = Set.of("$DisjList", "\\lor");
-  private static final Set<String> OTHER_CONNECTIVES = Set.of("=>", "\\equiv", "\\lnot");
+  /** The operators whose level is the highest level of their operands. */
+  private static final Set<String> CONNECTIVES = Set.of("$ConjList", "\\land", "$DisjList", "\\lor", "=>", "\\equiv",
+      "\\lnot", "$BoundedForall", "$UnboundedForall", "$BoundedExists", "$UnboundedExists", "$IfThenElse", "$Case",
+      "$Pair");
 
   /** Returns whether a definition depends on the state, and has no temporal part. */
   boolean isStatePredicate(OpDefNode definition) {
@@ -41,35 +40,84 @@ record TemporalForms(FastTool tool) {
    */
   Optional<SemanticNode> furtherSafetyConjunct() {
     ITool spec = tool;
-    return Arrays.stream(spec.getTemporals()).flatMap(this::safetyParts).findFirst();
+    // A part that is not temporal restricts only the initial state.
+    return Arrays.stream(spec.getTemporals()).flatMap(conjunct -> decidingParts(conjunct, false).stream())
+        .filter(this::isTemporal).map(part -> part.pred).findFirst();
   }
 
-  /** Returns the parts of a temporal formula that forbid states or steps. A liveness condition has none. */
-  Stream<SemanticNode> safetyParts(Action given) {
+  /** Returns whether a finite behaviour may violate the formula, whatever follows it. If not, it is only liveness. */
+  boolean hasSafetyPart(Action formula) {
+    return !decidingParts(formula, false).isEmpty();
+  }
+
+  /**
+   * Returns the parts through which a finite behaviour may give a formula this value, whatever follows it. An unknown
+   * form counts as such a part, so that it is refused.
+   */
+  private List<Action> decidingParts(Action given, boolean value) {
     Action formula = unwrapped(given);
-    String operator = operator(formula);
-    List<Action> operands = operands(formula);
-    if (!isTemporal(formula)) {
-      return Stream.empty();
-    } else if (operator.equals("[]")) {
-      return hasNonTemporalConjunct(operands.get(0)) ? Stream.of(formula.pred) : safetyParts(operands.get(0));
-    } else if (operator.equals("\\lnot")) {
-      Action negated = unwrapped(operands.get(0));
-      return operator(negated).equals("<>") && !isTemporal(operands(negated).get(0)) ? Stream.of(formula.pred)
-          : Stream.empty();
-    } else if (operator.equals("=>")) {
-      return safetyParts(operands.get(1));
+    if (isTrue(formula)) {
+      return value ? List.of(formula) : List.of();
+    } else if (!isTemporal(formula)) {
+      return List.of(formula);
     }
-    // A disjunction with a liveness condition forbids no finite behaviour.
-    boolean isRequired = COMBINING.contains(operator) || (DISJUNCTION.contains(operator)
-        && operands.stream().filter(this::isTemporal).allMatch(each -> safetyParts(each).findAny().isPresent()));
-    return isRequired ? operands.stream().flatMap(this::safetyParts) : Stream.empty();
+    List<Action> operands = operands(formula);
+    return switch (operator(formula)) {
+      case "$WF", "$SF", "~>" -> List.of();
+      case "[]" -> value ? List.of() : inAnyState(formula, false);
+      case "<>" -> value ? inAnyState(formula, true) : List.of();
+      case "$ConjList", "\\land" -> value ? all(each(operands, true)) : any(each(operands, false));
+      case "$DisjList", "\\lor" -> value ? any(each(operands, true)) : all(each(operands, false));
+      case "\\lnot" -> negated(formula, operands.getFirst(), value);
+      case "=>" -> {
+        var disjuncts = List.of(negated(formula, operands.getFirst(), value), decidingParts(operands.getLast(), value));
+        yield value ? any(disjuncts) : all(disjuncts);
+      }
+      case "\\equiv" -> any(List.of(
+          all(List.of(negated(formula, operands.getFirst(), false), decidingParts(operands.getLast(), value))),
+          all(List.of(negated(formula, operands.getFirst(), true), negated(formula, operands.getLast(), value)))));
+      case "$BoundedForall", "$UnboundedForall" -> quantified(formula, value, true);
+      case "$BoundedExists", "$UnboundedExists" -> quantified(formula, value, false);
+      case "$IfThenElse" -> any(each(operands.subList(1, operands.size()), value));
+      case "$Case" -> any(each(operands.stream().map(arm -> operands(arm).getLast()).toList(), value));
+      default -> List.of(formula);
+    };
   }
 
-  private boolean hasNonTemporalConjunct(Action given) {
-    Action formula = unwrapped(given);
-    return !isTemporal(formula) || (Set.of("$ConjList", "\\land", "$BoundedForall").contains(operator(formula))
-        && operands(formula).stream().anyMatch(this::hasNonTemporalConjunct));
+  private List<List<Action>> each(List<Action> operands, boolean value) {
+    return operands.stream().map(operand -> decidingParts(operand, value)).toList();
+  }
+
+  /** For {@code []F} and {@code <>F}. A part of F that is not temporal is replaced, because any state may decide it. */
+  private List<Action> inAnyState(Action formula, boolean value) {
+    return any(each(operands(formula), value)).stream().map(part -> isTemporal(part) ? part : formula).toList();
+  }
+
+  /** Returns the deciding parts of {@code ~operand}. A temporal one is replaced by the formula that negates it. */
+  private List<Action> negated(Action formula, Action operand, boolean value) {
+    return decidingParts(operand, !value).stream().map(part -> isTemporal(part) ? formula : part).toList();
+  }
+
+  /** A set that depends on the state is a deciding part too, because it may be empty. */
+  private List<Action> quantified(Action formula, boolean value, boolean valueIfEmpty) {
+    return Stream.concat(decidingParts(operands(formula).getFirst(), value).stream(),
+        sets(formula).filter(set -> value == valueIfEmpty && level(set) > LevelConstants.ConstantLevel)).toList();
+  }
+
+  /** Combines operands of which each decides the formula by itself. */
+  private static List<Action> any(List<List<Action>> parts) {
+    return parts.stream().flatMap(List::stream).toList();
+  }
+
+  /** Combines operands that decide the formula only together. */
+  private static List<Action> all(List<List<Action>> parts) {
+    return parts.stream().anyMatch(List::isEmpty) ? List.of() : any(parts);
+  }
+
+  /** Recognizes the literal, as in {@code IF Fair THEN WF_v(A) ELSE TRUE}, and a recursive call of an operator. */
+  private boolean isTrue(Action formula) {
+    return operator(formula).equals("TRUE") || (formula.pred instanceof OpApplNode use
+        && tool.lookup(use.getOperator(), formula.con, false) == BoolValue.ValTrue);
   }
 
   private boolean isTemporal(Action formula) {
@@ -79,12 +127,8 @@ record TemporalForms(FastTool tool) {
   /** The parser's own level is that of the definitions before they are overridden. */
   int level(Action given) {
     Action formula = unwrapped(given);
-    String operator = operator(formula);
-    if (formula.pred instanceof OpApplNode use
-        && (COMBINING.contains(operator) || DISJUNCTION.contains(operator) || OTHER_CONNECTIVES.contains(operator))) {
-      Stream<Action> sets =
-          Stream.ofNullable(use.getBdedQuantBounds()).flatMap(Arrays::stream).map(set -> new Action(set, formula.con));
-      return Stream.concat(operands(formula).stream(), sets).mapToInt(this::level).max()
+    if (CONNECTIVES.contains(operator(formula))) {
+      return Stream.concat(operands(formula).stream(), sets(formula)).mapToInt(this::level).max()
           .orElse(LevelConstants.ConstantLevel);
     }
     return Specs.getLevel((LevelNode) formula.pred, formula.con);
@@ -122,6 +166,12 @@ record TemporalForms(FastTool tool) {
 
   private static String operator(Action formula) {
     return formula.pred instanceof OpApplNode use ? use.getOperator().getName().toString() : "";
+  }
+
+  /** Returns the sets over which a quantifier ranges. */
+  private static Stream<Action> sets(Action formula) {
+    return Stream.ofNullable(((OpApplNode) formula.pred).getBdedQuantBounds()).flatMap(Arrays::stream)
+        .map(set -> new Action(set, formula.con));
   }
 
   /** The OTHER arm of a CASE has null as its condition. */
