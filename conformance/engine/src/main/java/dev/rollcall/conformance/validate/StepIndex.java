@@ -91,6 +91,10 @@ final class StepIndex {
     return params.isEmpty() ? event : new TraceState(event.index(), event.action(), params, event.vars());
   }
 
+  boolean hasUnloggedActions() {
+    return !unlogged.isEmpty();
+  }
+
   /**
    * Returns the unlogged steps related to the given values. A step is related if each of its parameters contains one of
    * the values. An empty set matches all unlogged steps.
