@@ -63,6 +63,12 @@ final class StepIndex {
         .noneMatch(label -> label.params().containsKey(name) || spec.mayChoose(state, label, name)));
   }
 
+  /** Returns the names of the parameters and choices that an event omits, in its step between two states. */
+  List<String> omitted(TraceState event, StateHandle from, StateHandle to) {
+    return named(event, from).stream().flatMap(label -> from.choices(label, Optional.of(to)).stream())
+        .flatMap(all -> all.keySet().stream()).distinct().filter(name -> !event.params().containsKey(name)).toList();
+  }
+
   /** Returns whether the action's quantified variables can take their logged values in this transition. */
   boolean chooses(TraceState event, ActionLabel action, StateHandle from, StateHandle to) {
     return action.params().keySet().containsAll(event.params().keySet()) || from.choices(action, Optional.of(to))

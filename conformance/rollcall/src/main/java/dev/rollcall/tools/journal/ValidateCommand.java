@@ -74,7 +74,10 @@ import picocli.CommandLine.Spec;
         "Search limits: the command inserts up to five unlogged steps before an event. If the event is still "
             + "impossible, it tries inserting steps among the last 30 events. It goes back up to 300 events for steps "
             + "that the same action has needed before. A valid log that needs a wider search is rejected: log "
-            + "more, or define one action for a long sequence of steps."},
+            + "more, or define one action for a long sequence of steps.",
+        "",
+        "If events omit parameters or results, the command may have to try every combination of them. After a million "
+            + "alternative steps for one event, it stops with exit code 2, and names the parameters to log."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",
@@ -211,7 +214,8 @@ public final class ValidateCommand implements Callable<Integer> {
       journal.peek().map(JournalEvent::changes).ifPresent(recorded::add);
     }
     int usedVotes = votes.or(recorded.lowest());
-    Result found = JournalValidator.validate(specDir, Set.of(), usedVotes, start, journal);
+    Result found = BadInputException.parsed(reason -> reason,
+        () -> JournalValidator.validate(specDir, Set.of(), usedVotes, start, journal));
     return printResult(found, usedVotes, recorded, journal.latest());
   }
 

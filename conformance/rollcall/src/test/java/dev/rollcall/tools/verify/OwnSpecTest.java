@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,29 @@ class OwnSpecTest {
 
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.out()).contains("REJECTED  event 4", "count[n] < Max", log + ":4", "--unlogged");
+  }
+
+  @Tag("slow")
+  @Test
+  void a_log_that_needs_too_wide_a_search_gets_no_verdict_but_the_parameters_to_log() throws IOException {
+    Files.writeString(spec, """
+        ---- MODULE Counter ----
+        EXTENDS Naturals
+        VARIABLE x
+        Init == x = 0
+        Up(n) == x' = (x + n) % 30
+        Stop == x = 99 /\\ x' = x
+        Next == Stop \\/ \\E n \\in 1..200 : Up(n)
+        ====
+        """);
+    Files.writeString(spec.resolveSibling("Counter.cfg"), "INIT Init NEXT Next");
+
+    CommandRun run = validate("{\"action\": \"Up\"}\n".repeat(200) + "{\"action\": \"Stop\"}\n");
+
+    assertThat(run.err()).contains("run.jsonl:201: no verdict: the search for event 201, Stop, stopped after "
+        + "1,000,000 alternative steps. Add these parameters to the log: n of Up");
+    assertThat(run.out()).isEmpty();
+    assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
   }
 
   @Test
