@@ -12,6 +12,7 @@ import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.verify.RunPage;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.workspace.ConsoleProgress;
 import dev.rollcall.tools.workspace.OwnSpec;
 import dev.rollcall.tools.workspace.Workspace;
 import java.io.IOException;
@@ -109,6 +110,7 @@ final class DiffCommand implements Callable<Integer> {
       Path cfg = old.specDir().resolve(name.equals(root + ".cfg") ? old.rootModule() + ".cfg" : name);
       if (name.startsWith("..") || !Files.isRegularFile(cfg)) {
         cfg = model.configFile();
+        ConsoleProgress.clearLine();
         System.out.println("Both versions use the configuration " + cfg + ".");
       }
       after.add(model.specDir(), model.configFile(), model);
@@ -120,6 +122,7 @@ final class DiffCommand implements Callable<Integer> {
         Optional<Path> counterpart = earlier.isTemporary() ? repository.addLibrary(base, model.specDir(), library)
             : libraryBeside(old.specDir(), model.specDir(), library);
         if (counterpart.isEmpty()) {
+          ConsoleProgress.clearLine();
           System.out.println("Both versions use the library " + library + ".");
         }
         libraries.add(counterpart.orElse(library));
