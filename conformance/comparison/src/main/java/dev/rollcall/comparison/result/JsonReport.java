@@ -1,13 +1,15 @@
 package dev.rollcall.comparison.result;
 
 import java.util.List;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The results as JSON, with the outcome of every trial. */
 public final class JsonReport {
   /** The defaults of Jackson 2 keep properties in declaration order, and write enums by name. */
-  public static final JsonMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
+  public static final JsonMapper JSON =
+      JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
   private JsonReport() {}
 

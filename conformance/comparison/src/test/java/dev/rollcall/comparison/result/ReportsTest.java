@@ -1,6 +1,7 @@
 package dev.rollcall.comparison.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.comparison.candidate.Peer;
 import java.io.IOException;
@@ -149,6 +150,13 @@ class ReportsTest {
   @Test
   void the_lock_fairness_metric_is_zero_if_no_client_ever_acquired_the_lock() {
     assertThat(new LockOutcome(6, List.of(), List.of(0L, 0L), List.of(), 0).leastSharePercent()).isZero();
+  }
+
+  @Test
+  void text_after_the_result_of_a_lock_trial_is_refused() {
+    String result = JsonReport.JSON.writeValueAsString(new LockOutcome(6, List.of(), List.of(), List.of(), 0));
+    assertThatThrownBy(() -> JsonReport.JSON.readValue(result + result, LockOutcome.class))
+        .hasMessageContaining("Trailing token");
   }
 
   @Test

@@ -11,17 +11,20 @@ import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The engine's configuration of Jackson. It selects the defaults of Jackson 2, because they define the file formats:
- * properties in declaration order, enums by name, and unknown properties as errors. Thread-safe.
+ * properties in declaration order, enums by name, and unknown properties as errors. Unlike Jackson 2, it refuses
+ * text after a value. Thread-safe.
  */
 public final class Json {
   private static final int MAX_DEPTH = 1000;
   private static final int MAX_STRING_LENGTH = 20_000_000;
   private static final Pattern SOURCE = Pattern.compile("(?<=\\[)Source: [^;]*; ");
+  private static final Pattern TRAILING_TOKEN = Pattern.compile("^Trailing token .*");
 
   static final JsonFactory FACTORY = JsonFactory.builderWithJackson2Defaults()
       // Without the source, a location in a message has no line and column. Its text is not quoted.
@@ -33,7 +36,8 @@ public final class Json {
 
   /** Creates the mapper on first use, because that is slow, and writing a trace needs only the factory. */
   private static final class Lazy {
-    static final JsonMapper MAPPER = JsonMapper.builder(FACTORY).configureForJackson2().build();
+    static final JsonMapper MAPPER = JsonMapper.builder(FACTORY).configureForJackson2()
+        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
   }
 
   private Json() {}
@@ -49,7 +53,7 @@ public final class Json {
     } catch (JacksonIOException e) {
       throw e.getCause();
     } catch (JacksonException e) {
-      throw new IOException(SOURCE.matcher(e.getMessage()).replaceAll(""), e);
+      throw new IOException(reworded(e.getMessage()), e);
     }
   }
 
@@ -68,7 +72,13 @@ public final class Json {
 
   /** Returns the message of an error, without its own location. */
   public static String problem(JacksonException error) {
-    return SOURCE.matcher(error.getOriginalMessage()).replaceAll("");
+    return reworded(error.getOriginalMessage());
+  }
+
+  /** Removes Jackson's internals from its message. */
+  private static String reworded(String message) {
+    return TRAILING_TOKEN.matcher(SOURCE.matcher(message).replaceAll(""))
+        .replaceFirst("something follows the end of the JSON value");
   }
 
   /** Returns {@code "line N: "} for the place of an error; empty if it has none, as when a limit is exceeded. */

@@ -45,6 +45,19 @@ class ManifestTest {
   }
 
   @Test
+  void a_stray_brace_that_ends_the_manifest_early_is_rejected_with_its_line() {
+    door.replacing("models.json", "],\n  \"walks\"", "]},\n  \"walks\"");
+    isRejected("line 4: the manifest's object ends here, but something follows it");
+  }
+
+  @Test
+  void text_after_the_pins_is_rejected_with_its_line() {
+    door.with(Pins.FILE, "{}", "{}");
+    assertThatThrownBy(() -> door.manifest()).isInstanceOf(BadManifestException.class)
+        .hasMessageContaining(Pins.FILE + ": line 2: something follows the end of the JSON value. ");
+  }
+
+  @Test
   void a_model_set_includes_the_manifest_entries_of_smaller_sets_but_not_of_larger_ones() {
     door.replacing("models.json", "\"set\": \"quick\", \"violates\": \"Mutual",
         "\"set\": \"standard\", \"violates\": \"Mutual")

@@ -20,6 +20,12 @@ class JsonTest {
   }
 
   @Test
+  void text_after_the_value_is_refused_with_its_place() {
+    assertThatIOException().isThrownBy(() -> Json.call(() -> Json.mapper().readTree("{}\n\n{}")))
+        .withMessageStartingWith("something follows the end of the JSON value").withMessageContaining("line: 3");
+  }
+
+  @Test
   void a_document_may_be_nested_a_thousand_levels_deep() {
     String deepest = "[".repeat(1000) + "]".repeat(1000);
     assertThat(Json.mapper().writeValueAsString(Json.mapper().readTree(deepest))).isEqualTo(deepest);

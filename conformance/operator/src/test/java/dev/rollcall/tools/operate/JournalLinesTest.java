@@ -138,6 +138,12 @@ class JournalLinesTest {
         .hasMessage("\"time\" is not a time with an offset, such as 2026-01-02T03:04:05Z: " + time);
   }
 
+  @Test
+  void a_line_with_two_events_is_rejected() {
+    assertThatThrownBy(() -> JournalLines.entry(line() + line())).isInstanceOf(IllegalArgumentException.class)
+        .hasMessage("not JSON: something follows the end of the JSON value");
+  }
+
   @Property(tries = 1000)
   void a_corrupted_line_is_either_parsed_or_rejected_with_a_message(
       @ForAll @IntRange(max = 200) int at, @ForAll @IntRange(max = 3) int lost, @ForAll char inserted) {

@@ -16,7 +16,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -37,8 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
  * version.
  */
 public final class ScheduleFile {
-  private static final JsonMapper JSON =
-      Json.mapper().rebuild().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+  private static final JsonMapper JSON = Json.mapper();
   private static final Duration MAX_TIME = Duration.ofDays(30);
 
   private ScheduleFile() {}
