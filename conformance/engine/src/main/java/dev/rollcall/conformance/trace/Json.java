@@ -42,8 +42,20 @@ public final class Json {
 
   private Json() {}
 
+  /**
+   * Returns the mapper. It needs jackson-annotations, which a user's Jackson 2 may replace with an older version. So
+   * traces, logs and reports of divergences use only the streaming API.
+   *
+   * @throws IllegalStateException if that version is too old
+   */
   public static JsonMapper mapper() {
-    return Lazy.MAPPER;
+    try {
+      return Lazy.MAPPER;
+    } catch (LinkageError e) {
+      throw new IllegalStateException("reading models.json needs com.fasterxml.jackson.core:jackson-annotations 2.21 "
+          + "or later, but the class path has an older version, or none. Upgrade that dependency; it also works with "
+          + "an older Jackson 2", e);
+    }
   }
 
   /** Calls Jackson, and converts its unchecked exceptions, which commands would report as bugs. */
