@@ -1,8 +1,8 @@
 package dev.rollcall.tools.accept;
 
 import dev.rollcall.conformance.model.Configurations;
-import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.trace.FileTree;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.protocol.GuardedAction;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.rollcall.tools.verify;
 
-import dev.rollcall.conformance.model.FileTree;
+import dev.rollcall.conformance.trace.FileTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

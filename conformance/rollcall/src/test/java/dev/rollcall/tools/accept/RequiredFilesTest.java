@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.model.EvidenceList;
-import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.trace.FileTree;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Rollcall;

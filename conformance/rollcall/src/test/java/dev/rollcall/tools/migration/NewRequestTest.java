@@ -2,9 +2,9 @@ package dev.rollcall.tools.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.trace.FileTree;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.ProtocolAction;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.rollcall.tools.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.conformance.model.FileTree;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.trace.FileTree;
 import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.tools.cli.CommandRun;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.rollcall.conformance.model;
+package dev.rollcall.conformance.trace;
 
 import java.io.IOException;
 import java.nio.file.FileSystemLoopException;
