@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.trace;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tools.jackson.core.ErrorReportConfiguration;
@@ -55,6 +56,15 @@ public final class Json {
       throw new IllegalStateException("reading models.json needs com.fasterxml.jackson.core:jackson-annotations 2.21 "
           + "or later, but the class path has an older version, or none. Upgrade that dependency; it also works with "
           + "an older Jackson 2", e);
+    }
+  }
+
+  /** Reads a file that holds one value. An error in its text names the file and the line. */
+  public static JsonNode read(Path file) throws IOException {
+    try {
+      return mapper().readTree(TextFile.read(file));
+    } catch (JacksonException e) {
+      throw new IOException(file + ": " + line(e) + problem(e), e);
     }
   }
 

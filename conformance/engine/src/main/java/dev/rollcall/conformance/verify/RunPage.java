@@ -154,7 +154,7 @@ public final class RunPage {
   }
 
   private static JsonNode addVerdict(ReportPage page, Path outDir) throws IOException {
-    JsonNode verdict = Json.call(() -> Json.mapper().readTree(outDir.resolve(VERDICT).toFile()));
+    JsonNode verdict = Json.read(outDir.resolve(VERDICT));
     page.put("verdict", verdict);
     page.put("ended", endOfRun(outDir).toString());
     return verdict;

@@ -51,6 +51,13 @@ class ManifestTest {
   }
 
   @Test
+  void listing_the_models_of_a_manifest_with_text_after_it_names_the_file() {
+    door.with("models.json", "{}", "{}");
+    assertThatThrownBy(() -> Manifest.modelsNamedIn(door.directory()))
+        .hasMessage(door.file("models.json") + ": line 2: something follows the end of the JSON value");
+  }
+
+  @Test
   void text_after_the_pins_is_rejected_with_its_line() {
     door.with(Pins.FILE, "{}", "{}");
     assertThatThrownBy(() -> door.manifest()).isInstanceOf(BadManifestException.class)
