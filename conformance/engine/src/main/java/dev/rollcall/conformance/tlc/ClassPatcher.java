@@ -1,28 +1,41 @@
 package dev.rollcall.conformance.tlc;
 
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_int;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.Superclass;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.OperatorInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.SimpleRemapper;
 
 /**
  * Rewrites TLC's bytecode to call {@code engine.TlcHooks}, which documents the reason for each patch. JDK calls are
  * redirected everywhere. Every other patch targets a specific site, and a jar that lacks the site is rejected.
  */
-final class ClassPatcher extends ClassVisitor {
-  private static final String HOOKS = ClassPatcher.class.getPackageName().replace('.', '/') + "/engine/TlcHooks";
+final class ClassPatcher {
+  private static final ClassDesc HOOKS = ClassDesc.of(ClassPatcher.class.getPackageName() + ".engine.TlcHooks");
+  private static final ClassDesc VALUE = ClassDesc.of("tlc2.value.impl.Value");
   private static final String FUNCTION = "tlc2/value/impl/FcnLambdaValue";
   private static final String LIVENESS = "tlc2/tool/liveness/Liveness";
   private static final String WRITER = "tlc2/util/IStateWriter";
@@ -30,9 +43,11 @@ final class ClassPatcher extends ClassVisitor {
   private static final String TO_TUPLE = FUNCTION + ".toTuple";
   private static final String TO_DNF = "tlc2/tool/liveness/LNConj.toDNF";
 
-  private static final Map<String, String> CLASSES = Map.of("java/rmi/server/UnicastRemoteObject", HOOKS + "$Local");
+  private static final Map<String, ClassDesc> CLASSES =
+      Map.of("java/rmi/server/UnicastRemoteObject", HOOKS.nested("Local"));
   private static final String LEXER_INPUT = "tla2sany/parser/SimpleCharStream";
-  private static final Map<String, String> LEXER_CLASSES = Map.of("java/io/InputStreamReader", HOOKS + "$SourceReader");
+  private static final Map<String, ClassDesc> LEXER_CLASSES =
+      Map.of("java/io/InputStreamReader", HOOKS.nested("SourceReader"));
 
   /** Static JDK methods that are redirected in every TLC class. */
   private static final Set<String> STATIC_CALLS = Set.of(
@@ -73,13 +88,21 @@ final class ClassPatcher extends ClassVisitor {
       "tlc2/module/Sequences.isFinite()Z", FINITE,
       "tlc2/tool/liveness/TBPar.isLocallyConsistent()Z", new Shortcut("containsFalse", false));
 
+  private static final List<String> SITES =
+      Stream.of(INSTANCE_CALLS.keySet(), PREDICATES.keySet(), Set.of(TO_TUPLE, TO_DNF)).flatMap(Set::stream).sorted()
+          .toList();
+  private static final List<String> CLASSES_WITH_SITES =
+      SITES.stream().map(site -> site.substring(0, site.indexOf('.'))).distinct().toList();
+
   private final String caller;
+  /** The JDK classes that hooks replace in this class. */
+  private final Map<String, ClassDesc> replacements;
   /** The patch sites found in TLC's bytecode so far. */
   private final Set<String> matched;
 
-  private ClassPatcher(ClassVisitor next, String caller, Set<String> matched) {
-    super(Opcodes.ASM9, next);
-    this.caller = caller;
+  private ClassPatcher(ClassModel type, Set<String> matched) {
+    this.caller = type.thisClass().asInternalName();
+    this.replacements = caller.equals(LEXER_INPUT) ? LEXER_CLASSES : CLASSES;
     this.matched = matched;
   }
 
@@ -89,107 +112,125 @@ final class ClassPatcher extends ClassVisitor {
    * @param classFiles looks up the jar's unpatched classes by name
    */
   static List<String> unmatched(Function<String, Optional<byte[]>> classFiles) {
-    List<String> sites = Stream.of(INSTANCE_CALLS.keySet(), PREDICATES.keySet(), Set.of(TO_TUPLE, TO_DNF))
-        .flatMap(Set::stream).sorted().toList();
+    ClassFile format = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
     Set<String> matched = new HashSet<>();
-    sites.stream().map(site -> site.substring(0, site.indexOf('.')).replace('/', '.')).distinct()
-        .flatMap(name -> classFiles.apply(name).stream()).map(ClassReader::new).forEach(reader -> reader.accept(
-            new ClassPatcher(new ClassWriter(0), reader.getClassName(), matched), ClassReader.SKIP_DEBUG));
-    return sites.stream().filter(site -> !matched.contains(site))
+    CLASSES_WITH_SITES.stream().flatMap(name -> classFiles.apply(name.replace('/', '.')).stream()).map(format::parse)
+        .forEach(type -> format.transformClass(type, new ClassPatcher(type, matched).transform()));
+    return SITES.stream().filter(site -> !matched.contains(site))
         .map(site -> "the code for the patch " + site.replace('/', '.')).toList();
   }
 
-  static byte[] patch(byte[] classFile) {
-    ClassReader reader = new ClassReader(classFile);
-    ClassWriter writer = new ClassWriter(0);
-    Map<String, String> classes = reader.getClassName().equals(LEXER_INPUT) ? LEXER_CLASSES : CLASSES;
-    ClassVisitor remapper = new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, classes));
-    reader.accept(new ClassPatcher(remapper, reader.getClassName(), new HashSet<>()), 0);
-    return writer.toByteArray();
+  /** @param format must know TLC's class hierarchy, because a patched method needs new stack map frames */
+  static byte[] patch(byte[] classFile, ClassFile format) {
+    ClassModel type = format.parse(classFile);
+    ClassPatcher patcher = new ClassPatcher(type, new HashSet<>());
+    return patcher.changes(type) ? format.transformClass(type, patcher.transform()) : classFile;
   }
 
-  @Override
-  public MethodVisitor visitMethod(
-      int access, String name, String descriptor, String signature, String[] exceptions) {
-    if (name.equals("finalize") && descriptor.equals("()V")) {
-      // Drop finalizers: they could change static state while TlcCopy restores it for a later run. TLC's only finalizer
-      // closes files, which the JDK does anyway once they are unreachable.
-      return null;
+  /** Most classes need no patch, and this test is much faster than copying their code. */
+  private boolean changes(ClassModel type) {
+    for (PoolEntry entry : type.constantPool()) {
+      if (entry instanceof MemberRefEntry member
+          && (isRedirected(member) || replacements.containsKey(member.owner().asInternalName()))) {
+        return true;
+      }
     }
-    MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-    String method = caller + "." + name;
-    if (method.equals(TO_TUPLE)) {
-      matched.add(TO_TUPLE);
-      next.visitCode();
-      next.visitVarInsn(Opcodes.ALOAD, 0);
-      next.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, name, "(Ltlc2/value/impl/Value;)Ltlc2/value/impl/Value;",
-          false);
-      next.visitInsn(Opcodes.ARETURN);
-      next.visitMaxs(1, 1);
-      next.visitEnd();
-      return null;
-    }
-    Shortcut shortcut = PREDICATES.get(method + descriptor);
-    return new MethodVisitor(Opcodes.ASM9, next) {
-      @Override
-      public void visitCode() {
-        super.visitCode();
-        if (shortcut != null) {
-          matched.add(method + descriptor);
-          insert(shortcut, next, descriptor);
-        }
-      }
+    return CLASSES_WITH_SITES.contains(caller) || type.methods().stream().anyMatch(ClassPatcher::isFinalizer);
+  }
 
-      @Override
-      public void visitInsn(int opcode) {
-        if (opcode == Opcodes.IMUL && method.equals(TO_DNF)) {
-          matched.add(TO_DNF);
-          super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "countDisjuncts", "(II)I", false);
-        } else {
-          super.visitInsn(opcode);
-        }
-      }
+  private static boolean isRedirected(MemberRefEntry method) {
+    return STATIC_CALLS.contains(method.owner().asInternalName() + "." + method.name() + method.type());
+  }
 
-      @Override
-      public void visitMaxs(int stack, int locals) {
-        super.visitMaxs(shortcut == null ? stack : Math.max(stack, locals), locals);
-      }
+  private static boolean isFinalizer(MethodModel method) {
+    return method.methodName().equalsString("finalize") && method.methodType().equalsString("()V");
+  }
 
-      @Override
-      public void visitMethodInsn(int opcode, String owner, String called, String type, boolean onInterface) {
-        if (method.equals(TO_DNF) && called.equals("multiplyExact")) {
-          // TLC release 1.8.0 already detects overflow of the disjunct count, so this method needs no patch.
-          matched.add(TO_DNF);
+  private ClassTransform transform() {
+    ClassTransform members = (type, element) -> {
+      switch (element) {
+        case Superclass parent -> type.withSuperclass(replaced(parent.superclassEntry()));
+        case MethodModel method when isFinalizer(method) -> {
+          // Drop finalizers: they could change static state while TlcCopy restores it for a later run. TLC's only
+          // finalizer closes files, which the JDK does anyway once they are unreachable.
         }
-        // TLC's trace files also have writeState methods, which must not be redirected.
-        boolean isOther = called.equals("writeState") && !owner.equals(WRITER);
-        String object = isOther ? null : INSTANCE_CALLS.get(caller + "." + called);
-        if (STATIC_CALLS.contains(owner + "." + called + type)) {
-          super.visitMethodInsn(opcode, HOOKS, called, type, false);
-        } else if (object != null) {
-          matched.add(caller + "." + called);
-          // The receiver becomes the hook's first argument, so the operand stack is unchanged.
-          super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, called, type.replace("(", "(L" + object + ";"), false);
-        } else {
-          super.visitMethodInsn(opcode, owner, called, type, onInterface);
-        }
+        default -> type.with(element);
       }
     };
+    return members.andThen(rewritingCode(this::write));
   }
 
-  private static void insert(Shortcut shortcut, MethodVisitor code, String descriptor) {
-    for (int local = 0; local <= Type.getArgumentTypes(descriptor).length; local++) {
-      code.visitVarInsn(Opcodes.ALOAD, local);
+  /** Returns a transform in which {@code writer} writes each method's code, given the original code. */
+  static ClassTransform rewritingCode(BiConsumer<CodeBuilder, CodeModel> writer) {
+    return ClassTransform.transformingMethods((method, element) -> {
+      if (element instanceof CodeModel body) {
+        method.withCode(code -> writer.accept(code, body));
+      } else {
+        method.with(element);
+      }
+    });
+  }
+
+  private void write(CodeBuilder code, CodeModel body) {
+    MethodModel method = body.parent().orElseThrow();
+    String name = caller + "." + method.methodName();
+    if (name.equals(TO_TUPLE)) {
+      matched.add(TO_TUPLE);
+      code.aload(0).invokestatic(HOOKS, "toTuple", MethodTypeDesc.of(VALUE, VALUE)).areturn();
+      return;
     }
-    code.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, shortcut.hook(),
-        descriptor.replace("(", "(Ljava/lang/Object;"), false);
-    Label original = new Label();
-    code.visitJumpInsn(Opcodes.IFEQ, original);
-    code.visitInsn(shortcut.result() ? Opcodes.ICONST_1 : Opcodes.ICONST_0);
-    code.visitInsn(Opcodes.IRETURN);
-    code.visitLabel(original);
-    code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
-    // The original code may begin with a stack map frame, and an instruction cannot have two.
-    code.visitInsn(Opcodes.NOP);
+    Shortcut shortcut = PREDICATES.get(name + method.methodType());
+    if (shortcut != null) {
+      matched.add(name + method.methodType());
+      insert(shortcut, code, method.methodTypeSymbol());
+    }
+    body.forEach(element -> copy(code, name, element));
+  }
+
+  private static void insert(Shortcut shortcut, CodeBuilder code, MethodTypeDesc type) {
+    for (int local = 0; local <= type.parameterCount(); local++) {
+      code.aload(local);
+    }
+    code.invokestatic(HOOKS, shortcut.hook(), type.insertParameterTypes(0, CD_Object))
+        .ifThen(early -> early.loadConstant(shortcut.result() ? 1 : 0).ireturn());
+  }
+
+  private void copy(CodeBuilder code, String method, CodeElement element) {
+    switch (element) {
+      case OperatorInstruction operator when operator.opcode() == Opcode.IMUL && method.equals(TO_DNF) -> {
+        matched.add(TO_DNF);
+        code.invokestatic(HOOKS, "countDisjuncts", MethodTypeDesc.of(CD_int, CD_int, CD_int));
+      }
+      case NewObjectInstruction object -> code.new_(replaced(object.className()));
+      case InvokeInstruction call -> copyCall(code, method, call);
+      default -> code.with(element);
+    }
+  }
+
+  private void copyCall(CodeBuilder code, String method, InvokeInstruction call) {
+    String owner = call.owner().asInternalName();
+    String called = call.name().stringValue();
+    if (method.equals(TO_DNF) && called.equals("multiplyExact")) {
+      // TLC release 1.8.0 already detects overflow of the disjunct count, so this method needs no patch.
+      matched.add(TO_DNF);
+    }
+    // TLC's trace files also have writeState methods, which must not be redirected.
+    boolean isOther = called.equals("writeState") && !owner.equals(WRITER);
+    String receiver = isOther ? null : INSTANCE_CALLS.get(caller + "." + called);
+    if (isRedirected(call.method())) {
+      code.invokestatic(HOOKS, called, call.typeSymbol());
+    } else if (receiver != null) {
+      matched.add(caller + "." + called);
+      // The receiver becomes the hook's first argument, so the operand stack is unchanged.
+      code.invokestatic(HOOKS, called, call.typeSymbol().insertParameterTypes(0, ClassDesc.ofInternalName(receiver)));
+    } else if (replacements.containsKey(owner)) {
+      code.invoke(call.opcode(), replaced(call.owner()), called, call.typeSymbol(), false);
+    } else {
+      code.with(call);
+    }
+  }
+
+  private ClassDesc replaced(ClassEntry type) {
+    return replacements.getOrDefault(type.asInternalName(), type.asSymbol());
   }
 }

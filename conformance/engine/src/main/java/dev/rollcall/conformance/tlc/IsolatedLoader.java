@@ -5,6 +5,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
@@ -146,7 +148,16 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   }
 
   private static Optional<byte[]> read(String name, ClassLoader source) {
-    return original(name, source).map(bytes -> isTlc(name) ? ClassPatcher.patch(StringPatcher.patch(bytes)) : bytes);
+    return original(name, source).map(bytes -> isTlc(name) ? patch(bytes, source) : bytes);
+  }
+
+  private static byte[] patch(byte[] classFile, ClassLoader source) {
+    // The class may be a library's, and its patched code refers to TLC and to the engine's hooks.
+    ClassHierarchyResolver hierarchy = ClassHierarchyResolver.ofResourceParsing(source)
+        .orElse(ClassHierarchyResolver.ofResourceParsing(TLC_SOURCE))
+        .orElse(ClassHierarchyResolver.ofResourceParsing(IsolatedLoader.class.getClassLoader())).cached();
+    ClassFile format = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchy));
+    return ClassPatcher.patch(StringPatcher.patch(classFile, format), format);
   }
 
   private static Optional<byte[]> original(String name, ClassLoader source) {

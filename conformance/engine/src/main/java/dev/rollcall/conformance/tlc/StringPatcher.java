@@ -1,74 +1,62 @@
 package dev.rollcall.conformance.tlc;
 
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
+import static java.lang.constant.ConstantDescs.CD_String;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.util.Set;
 
 /**
  * Patches TLC so that strings pass through {@code engine.StringEscapes} when it fingerprints, writes or reads them.
  * Unlike the patches of {@link ClassPatcher}, these are optional, because a specification in ASCII does not need them.
  */
-final class StringPatcher extends ClassVisitor {
-  private static final String ESCAPES =
-      StringPatcher.class.getPackageName().replace('.', '/') + "/engine/StringEscapes";
-  private static final String STRING = "Ljava/lang/String;";
+final class StringPatcher {
+  private static final ClassDesc ESCAPES = ClassDesc.of(StringPatcher.class.getPackageName() + ".engine.StringEscapes");
+  private static final MethodTypeDesc CONVERSION = MethodTypeDesc.of(CD_String, CD_String);
+  private static final Set<String> CLASSES = Set.of("tlc2/util/FP64", "util/UniqueString");
 
   private boolean escapesWrites;
   private boolean unescapesReads;
 
-  private StringPatcher(ClassVisitor next) {
-    super(Opcodes.ASM9, next);
-  }
+  private StringPatcher() {}
 
-  static byte[] patch(byte[] classFile) {
-    ClassReader reader = new ClassReader(classFile);
-    if (!reader.getClassName().equals("tlc2/util/FP64") && !reader.getClassName().equals("util/UniqueString")) {
+  /** @param format as for {@link ClassPatcher#patch} */
+  static byte[] patch(byte[] classFile, ClassFile format) {
+    ClassModel type = format.parse(classFile);
+    if (!CLASSES.contains(type.thisClass().asInternalName())) {
       return classFile;
     }
-    ClassWriter writer = new ClassWriter(0);
-    StringPatcher patcher = new StringPatcher(writer);
-    reader.accept(patcher, 0);
+    StringPatcher patcher = new StringPatcher();
+    byte[] patched = format.transformClass(type, ClassPatcher.rewritingCode(patcher::write));
     // Patching only one direction would corrupt strings.
-    return patcher.escapesWrites == patcher.unescapesReads ? writer.toByteArray() : classFile;
+    return patcher.escapesWrites == patcher.unescapesReads ? patched : classFile;
   }
 
-  @Override
-  public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
-    return new MethodVisitor(Opcodes.ASM9, super.visitMethod(access, name, descriptor, signature, exceptions)) {
-      @Override
-      public void visitCode() {
-        super.visitCode();
-        if (name.equals("Extend") && descriptor.equals("(J" + STRING + ")J")) {
-          super.visitVarInsn(Opcodes.ALOAD, 2);
-          call("escape");
-          super.visitVarInsn(Opcodes.ASTORE, 2);
-        }
+  private void write(CodeBuilder code, CodeModel body) {
+    MethodModel method = body.parent().orElseThrow();
+    if (method.methodName().equalsString("Extend") && method.methodType().equalsString("(JLjava/lang/String;)J")) {
+      code.aload(2).invokestatic(ESCAPES, "escape", CONVERSION).astore(2);
+    }
+    for (CodeElement element : body) {
+      code.with(element);
+      // Escape at the field, so that the length prefix also counts the escapes.
+      if (method.methodName().equalsString("write") && element instanceof FieldInstruction field
+          && field.opcode() == Opcode.GETFIELD && field.typeSymbol().equals(CD_String)) {
+        escapesWrites = true;
+        code.invokestatic(ESCAPES, "escape", CONVERSION);
+      } else if (element instanceof InvokeInstruction call && call.name().equalsString("readString")) {
+        unescapesReads = true;
+        code.invokestatic(ESCAPES, "unescape", CONVERSION);
       }
-
-      @Override
-      public void visitFieldInsn(int opcode, String owner, String field, String type) {
-        super.visitFieldInsn(opcode, owner, field, type);
-        // Escape at the field, so that the length prefix also counts the escapes.
-        if (name.equals("write") && opcode == Opcodes.GETFIELD && type.equals(STRING)) {
-          escapesWrites = true;
-          call("escape");
-        }
-      }
-
-      @Override
-      public void visitMethodInsn(int opcode, String owner, String called, String type, boolean onInterface) {
-        super.visitMethodInsn(opcode, owner, called, type, onInterface);
-        if (called.equals("readString")) {
-          unescapesReads = true;
-          call("unescape");
-        }
-      }
-
-      private void call(String hook) {
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, ESCAPES, hook, "(" + STRING + ")" + STRING, false);
-      }
-    };
+    }
   }
 }

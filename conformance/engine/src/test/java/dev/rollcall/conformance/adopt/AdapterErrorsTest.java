@@ -6,17 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.conformance.replay.StepResult;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.attribute.InnerClassesAttribute;
+import java.lang.classfile.attribute.MethodParametersAttribute;
+import java.lang.classfile.attribute.NestHostAttribute;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 
 /** Checks that all invalid annotations are reported together, each with its member and a suggested fix. */
 @SuppressWarnings("unused") // The members of the fixtures are accessed by reflection.
@@ -264,36 +265,20 @@ class AdapterErrorsTest {
 
   /** Returns a copy of a class as if it had been compiled without -parameters. */
   private static Class<?> withoutNames(Class<?> type) throws IOException {
-    ClassWriter writer = new ClassWriter(0);
-    ClassVisitor dropping = new ClassVisitor(Opcodes.ASM9, writer) {
-      @Override
-      public void visitInnerClass(String name, String outer, String inner, int access) {
-        // Drops the inner class attribute, because the copy and its outer class have different class loaders.
-      }
-
-      @Override
-      public void visitNestHost(String host) {
-        // Drops the nest host attribute, because the copy and its outer class have different class loaders.
-      }
-
-      @Override
-      public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] thrown) {
-        return new MethodVisitor(Opcodes.ASM9, super.visitMethod(access, name, type, signature, thrown)) {
-          @Override
-          public void visitParameter(String name, int access) {
-            // Drops the parameter's name.
-          }
-        };
-      }
-    };
+    // The copy and its outer class have different class loaders, so it must not name that class either.
+    ClassTransform dropping = ClassTransform
+        .dropping(element -> element instanceof InnerClassesAttribute || element instanceof NestHostAttribute)
+        .andThen(ClassTransform
+            .transformingMethods(MethodTransform.dropping(MethodParametersAttribute.class::isInstance)));
+    byte[] copy;
     try (InputStream in = type.getResourceAsStream(type.getName().replaceFirst(".*\\.", "") + ".class")) {
-      new ClassReader(in).accept(dropping, 0);
+      copy = ClassFile.of().transformClass(ClassFile.of().parse(in.readAllBytes()), dropping);
     }
     return new ClassLoader(type.getClassLoader()) {
       Class<?> define(byte[] bytes) {
         return defineClass(type.getName(), bytes, 0, bytes.length);
       }
-    }.define(writer.toByteArray());
+    }.define(copy);
   }
 
   public static class Nameless {

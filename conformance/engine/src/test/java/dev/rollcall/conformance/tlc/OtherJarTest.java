@@ -9,17 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
 
 /** Tests {@code -Dtla2tools.jar}. Each case needs its own process, because the property is read only once. */
 @Tag("slow")
@@ -47,8 +43,11 @@ class OtherJarTest {
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
-  /** Writes a copy of the bundled TLC jar with classes or methods renamed. */
-  private Path renamed(Remapper names) throws Exception {
+  /**
+   * Writes a copy of the bundled TLC jar with classes or methods renamed. Each new name must have the length of the old
+   * one, because it replaces those bytes of the class files.
+   */
+  private Path renamed(Map<String, String> names) throws Exception {
     Path bundled = Path.of(
         Class.forName("tlc2.TLCGlobals").getProtectionDomain().getCodeSource().getLocation().toURI());
     Path renamed = directory.resolve("tla2tools.jar");
@@ -57,15 +56,15 @@ class OtherJarTest {
         JarOutputStream to = new JarOutputStream(file)) {
       for (JarEntry entry : Collections.list(from.entries())) {
         String name = entry.getName();
-        byte[] content = from.getInputStream(entry).readAllBytes();
+        String content = new String(from.getInputStream(entry).readAllBytes(), StandardCharsets.ISO_8859_1);
         if (name.endsWith(".class")) {
-          ClassWriter writer = new ClassWriter(0);
-          new ClassReader(content).accept(new ClassRemapper(writer, names), 0);
-          content = writer.toByteArray();
-          name = names.map(name.replace(".class", "")) + ".class";
+          for (Map.Entry<String, String> change : names.entrySet()) {
+            name = name.replace(change.getKey(), change.getValue());
+            content = content.replace(change.getKey(), change.getValue());
+          }
         }
         to.putNextEntry(new JarEntry(name));
-        to.write(content);
+        to.write(content.getBytes(StandardCharsets.ISO_8859_1));
       }
     }
     return renamed;
@@ -73,52 +72,30 @@ class OtherJarTest {
 
   @Test
   void a_tlc_jar_with_relocated_internal_classes_is_accepted() throws Exception {
-    Path jar = renamed(new Remapper(Opcodes.ASM9) {
-      @Override
-      public String map(String type) {
-        return type.replace("tlc2/util/statistics/", "com/example/").replace("tlc2/output/MPRecorder", "tlc2/Listener");
-      }
-    });
+    Path jar = renamed(
+        Map.of("tlc2/util/statistics/", "com/example/counters/", "tlc2/output/MPRecorder", "tlc2/messages/Listener"));
     assertThat(check(jar)).isEqualTo("NobodyTwice, 6 states");
   }
 
   @Test
   void a_tlc_jar_that_lacks_a_required_method_is_rejected_with_the_method_name() throws Exception {
-    Path jar = renamed(new Remapper(Opcodes.ASM9) {
-      @Override
-      public String mapMethodName(String owner, String name, String descriptor) {
-        return name.equals("getImpliedInitNames") ? "impliedInitNames" : name;
-      }
-    });
+    Path jar = renamed(Map.of("getImpliedInitNames", "allImpliedInitNames"));
     assertThat(check(jar)).startsWith("-Dtla2tools.jar=" + jar + " lacks required TLC code: ")
         .contains("tlc2.tool.ITool.getImpliedInitNames()").contains("tested with release 1.7.4");
   }
 
   @Test
   void a_tlc_jar_that_cannot_be_patched_is_rejected_with_the_patch_names() throws Exception {
-    Path jar = renamed(new Remapper(Opcodes.ASM9) {
-      @Override
-      public String map(String type) {
-        return type.replace("$TableauLiveChecker", "$TableauChecker");
-      }
-
-      @Override
-      public String mapMethodName(String owner, String name, String descriptor) {
-        return name.equals("isLocallyConsistent") || name.equals("toDNF") ? name + "2" : name;
-      }
-    });
+    Path jar = renamed(
+        Map.of("$TableauLiveChecker", "$TableauOnlyChecker", "isLocallyConsistent", "isLocallyCompatible", "toDNF", "asDNF"));
     assertThat(check(jar)).contains("patch tlc2.tool.liveness.LiveCheck$TableauLiveChecker.recordNode",
         "patch tlc2.tool.liveness.TBPar.isLocallyConsistent", "patch tlc2.tool.liveness.LNConj.toDNF");
   }
 
   @Test
   void a_tlc_jar_without_the_sites_of_the_string_patches_is_accepted() throws Exception {
-    Path jar = renamed(new Remapper(Opcodes.ASM9) {
-      @Override
-      public String mapMethodName(String owner, String name, String descriptor) {
-        return name.equals("Extend") || name.equals("readString") ? name + "2" : name;
-      }
-    });
+    // A name in a class file begins with its length, which keeps longer names from matching.
+    Path jar = renamed(Map.of("\0\6Extend", "\0\6Append", "readString", "nextString"));
     assertThat(check(jar)).isEqualTo("NobodyTwice, 6 states");
   }
 
