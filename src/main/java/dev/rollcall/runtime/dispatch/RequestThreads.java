@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shares the executor of {@link Purpose#ACTORS} between the work of requests and the delivery of their results, so that
@@ -31,8 +30,8 @@ public final class RequestThreads {
   /** If the executor starts no task for this long, a waiting stage assumes that there is no free thread. */
   private static final Duration STALL = Duration.ofMillis(10);
 
-  @SuppressWarnings("ThreadLocalUsage") // Members may share an executor. A value lasts only as long as its task.
-  private final ThreadLocal<@Nullable Activity> current = new ThreadLocal<>();
+  /** It is not static, because members may share an executor. */
+  private final ThreadScope<Activity> current = new ThreadScope<>();
   private final MemberBasics member;
   private final ThreadScheduler scheduler;
   private final ReliableExecutor executor;
@@ -190,10 +189,7 @@ public final class RequestThreads {
   }
 
   private void run(Activity activity, Runnable task) {
-    Activity outer = current.get();
-    current.set(activity);
-    Throwable thrown = member.supervisor.run(task::run);
-    current.set(outer);
+    Throwable thrown = member.supervisor.run(() -> current.run(activity, task));
     if (thrown != null) {
       member.failures.error("task failed", " executor=\"" + executor.name() + "\"", thrown);
     }
