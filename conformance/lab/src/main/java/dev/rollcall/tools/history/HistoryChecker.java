@@ -11,7 +11,6 @@ import dev.rollcall.tools.history.Event.Source;
 import dev.rollcall.tools.history.Event.Stage;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -78,30 +77,22 @@ public final class HistoryChecker {
     position++;
     Member member = member(event.source());
     starts.accept(event, position);
-    if (event instanceof Happened happened) {
-      happened(member, happened);
-    } else if (event instanceof Drained timeout) {
-      drained.add(timeout);
-    } else if (event instanceof Event.StartGivenUp start) {
-      givenUp.add(start);
-    } else if (event instanceof Event.ClosesFromWork closer) {
-      closers.add(closer);
-    } else if (event instanceof Event.WorkerFailed failure) {
-      failed.add(new Worker(failure.source(), failure.name(), 0));
-    } else if (event instanceof Event.Closing closing) {
-      closing(member, closing);
-    } else if (event instanceof Seen seen) {
-      seen(member, seen);
-    } else if (event instanceof Event.Callback callback) {
-      callback(callback);
-    } else if (event instanceof Event.Stored sample) {
-      learn(sample.name(), withForgottenEpoch(sample.source(), sample.name(), sample.stored()));
-    } else if (event instanceof Event.Claimed claim) {
-      requireOwner(member, claim.source().hosts(claim.stored()), claim);
-    } else if (event instanceof Event.Subscribed added) {
-      subscribers.add(new Worker(added.source(), added.name(), added.worker()));
-    } else if (event instanceof Event.Notified notified) {
-      listener(event.source()).accept(notified.notification());
+    switch (event) {
+      case Happened happened -> happened(member, happened);
+      case Drained timeout -> drained.add(timeout);
+      case Event.StartGivenUp start -> givenUp.add(start);
+      case Event.ClosesFromWork closer -> closers.add(closer);
+      case Event.WorkerFailed failure -> failed.add(new Worker(failure.source(), failure.name(), 0));
+      case Event.Closing closing -> closing(member, closing);
+      case Seen seen -> seen(member, seen);
+      case Event.Callback callback -> callback(callback);
+      case Event.Stored sample ->
+          learn(sample.name(), withForgottenEpoch(sample.source(), sample.name(), sample.stored()));
+      case Event.Claimed claim -> requireOwner(member, claim.source().hosts(claim.stored()), claim);
+      case Event.Subscribed added -> subscribers.add(new Worker(added.source(), added.name(), added.worker()));
+      case Event.Notified notified -> listener(event.source()).accept(notified.notification());
+      case Event.Called _,Event.Answered _,Event.FencesTried _ -> {}
+      case Event.JoinSucceeded _,Event.LeaveSucceeded _,Event.ResignSucceeded _ -> {}
     }
     requests.accept(event, position, findings);
   }

@@ -73,28 +73,30 @@ final class ListenerChecker {
     // On real threads, the member's thread can queue an event between the two that the timer thread queues.
     require(!isPrimaryLostDue() || event instanceof Notification.PrimaryLost || !source.isExact(), EXPIRY_ENDS_TERM,
         event, "between leaseLost and primaryLost");
-    if (event instanceof Notification.ViewChanged changed) {
-      viewChanged(changed);
-    } else if (event instanceof Notification.Changed changed) {
-      changed(changed);
-    } else if (event instanceof Notification.NodeChanged changed) {
-      nodeChanged(changed);
-    } else if (event instanceof Notification.PrimaryElected elected) {
-      require(primary.isEmpty(), PRIMARY_EVENTS_ALTERNATE, event, "before primaryLost");
-      require(elected.primary().term() >= newestTerm, PRIMARY_EVENTS_ALTERNATE, event, "after a later term");
-      primary = Optional.of(elected.primary());
-      newestTerm = elected.primary().term();
-      require(!isPrimaryLostDue(), EXPIRY_ENDS_TERM, event, "although that term has expired");
-    } else if (event instanceof Notification.PrimaryLost lost) {
-      require(primary.equals(Optional.of(lost.former())), PRIMARY_EVENTS_ALTERNATE, event, "without its election");
-      primary = Optional.empty();
-    } else if (event instanceof Notification.Suspected suspected) {
-      require(!suspected.node().equals(source.node()), SUSPICION_IS_REPORTED, event, "about itself");
-    } else if (event instanceof Notification.Superseded) {
-      endIncarnation(event);
-    } else if (event instanceof Notification.Missed) {
-      hasMissed = true;
+    switch (event) {
+      case Notification.ViewChanged changed -> viewChanged(changed);
+      case Notification.Changed changed -> changed(changed);
+      case Notification.NodeChanged changed -> nodeChanged(changed);
+      case Notification.PrimaryElected elected -> primaryElected(elected);
+      case Notification.PrimaryLost lost -> primaryLost(lost);
+      case Notification.Suspected suspected ->
+          require(!suspected.node().equals(source.node()), SUSPICION_IS_REPORTED, event, "about itself");
+      case Notification.Superseded _ -> endIncarnation(event);
+      case Notification.Missed _ -> hasMissed = true;
     }
+  }
+
+  private void primaryElected(Notification.PrimaryElected event) {
+    require(primary.isEmpty(), PRIMARY_EVENTS_ALTERNATE, event, "before primaryLost");
+    require(event.primary().term() >= newestTerm, PRIMARY_EVENTS_ALTERNATE, event, "after a later term");
+    primary = Optional.of(event.primary());
+    newestTerm = event.primary().term();
+    require(!isPrimaryLostDue(), EXPIRY_ENDS_TERM, event, "although that term has expired");
+  }
+
+  private void primaryLost(Notification.PrimaryLost event) {
+    require(primary.equals(Optional.of(event.former())), PRIMARY_EVENTS_ALTERNATE, event, "without its election");
+    primary = Optional.empty();
   }
 
   private void viewChanged(Notification.ViewChanged event) {

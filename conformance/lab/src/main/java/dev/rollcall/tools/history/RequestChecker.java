@@ -96,39 +96,55 @@ final class RequestChecker {
   }
 
   void accept(Event event, int position, Findings findings) {
-    if (event instanceof Called call) {
-      Request request = new Request(call, position, history.member(call.source()).isActive(),
-          history.withForgottenEpoch(call.source(), call.name(), call.stored()));
-      byNumber.put(call.number(), request);
-      if (!request.is(Method.LOCATE) && !request.is(Method.LEADER)) {
-        byName.computeIfAbsent(call.name(), any -> new ArrayList<>()).add(request);
-      }
-    } else if (event instanceof Answered answer) {
-      Request request = byNumber.get(answer.number());
-      request.answer = answer;
-      request.answeredAt = position;
-      findings.require(request.is(Outcome.GRANTED) ? matchesStore(request) : !request.is(Outcome.UNDOCUMENTED),
-          Guarantee.FUTURES_TELL_THE_TRUTH, () -> request + ", but it is " + Event.describe(answer.stored()));
-      if (request.is(Method.CAMPAIGN) && request.is(Outcome.REFUSED) && answer.source().isExact()) {
-        // A refusal ends the duty to lead, so it needs a cause.
-        findings.require(!wasActiveThroughout(request), Guarantee.FUTURES_TELL_THE_TRUTH,
-            () -> request + ", although the member stays");
-      }
-    } else if (event instanceof Event.JoinSucceeded join) {
-      findings.require(hasJoined(join), Guarantee.FUTURES_TELL_THE_TRUTH, () -> "the node has not joined, but " + join);
-    } else if (event instanceof Event.LeaveSucceeded leave) {
-      findings.require(hasLeft(leave), Guarantee.FUTURES_TELL_THE_TRUTH, () -> "the node has not left, but " + leave);
-    } else if (event instanceof Event.ResignSucceeded resign) {
-      findings.require(hasResigned(resign), Guarantee.FUTURES_TELL_THE_TRUTH,
-          () -> "the term has not ended, but " + resign);
-    } else if (event instanceof Event.WorkerFailed failure) {
-      failedAt.put(failure.name(), position);
-    } else if (event instanceof Event.Callback late && history.isGivenUp(late.source(), late.name(), late.epoch())) {
-      requestsAffectedBy(late).forEach(request -> request.meetsHungStart = true);
-    } else if (event instanceof Event.Callback callback && callback.stage() == Stage.FAILED) {
+    switch (event) {
+      case Called call -> called(call, position);
+      case Answered answer -> answered(answer, position, findings);
+      case Event.JoinSucceeded join ->
+          findings.require(hasJoined(join), Guarantee.FUTURES_TELL_THE_TRUTH,
+              () -> "the node has not joined, but " + join);
+      case Event.LeaveSucceeded leave ->
+          findings.require(hasLeft(leave), Guarantee.FUTURES_TELL_THE_TRUTH,
+              () -> "the node has not left, but " + leave);
+      case Event.ResignSucceeded resign ->
+          findings.require(hasResigned(resign), Guarantee.FUTURES_TELL_THE_TRUTH,
+              () -> "the term has not ended, but " + resign);
+      case Event.WorkerFailed failure -> failedAt.put(failure.name(), position);
+      case Event.Callback callback -> callback(callback, position);
+      case Event.Happened _,Event.Subscribed _,Event.Notified _ -> {}
+      case Event.Seen _,Event.Stored _,Event.Claimed _,Event.FencesTried _ -> {}
+      case Event.Drained _,Event.StartGivenUp _,Event.Closing _,Event.ClosesFromWork _ -> {}
+    }
+  }
+
+  private void called(Called call, int position) {
+    Request request = new Request(call, position, history.member(call.source()).isActive(),
+        history.withForgottenEpoch(call.source(), call.name(), call.stored()));
+    byNumber.put(call.number(), request);
+    if (!request.is(Method.LOCATE) && !request.is(Method.LEADER)) {
+      byName.computeIfAbsent(call.name(), _ -> new ArrayList<>()).add(request);
+    }
+  }
+
+  private void answered(Answered answer, int position, Findings findings) {
+    Request request = byNumber.get(answer.number());
+    request.answer = answer;
+    request.answeredAt = position;
+    findings.require(request.is(Outcome.GRANTED) ? matchesStore(request) : !request.is(Outcome.UNDOCUMENTED),
+        Guarantee.FUTURES_TELL_THE_TRUTH, () -> request + ", but it is " + Event.describe(answer.stored()));
+    if (request.is(Method.CAMPAIGN) && request.is(Outcome.REFUSED) && answer.source().isExact()) {
+      // A refusal ends the duty to lead, so it needs a cause.
+      findings.require(!wasActiveThroughout(request), Guarantee.FUTURES_TELL_THE_TRUTH,
+          () -> request + ", although the member stays");
+    }
+  }
+
+  private void callback(Event.Callback callback, int position) {
+    if (history.isGivenUp(callback.source(), callback.name(), callback.epoch())) {
+      requestsAffectedBy(callback).forEach(request -> request.meetsHungStart = true);
+    } else if (callback.stage() == Stage.FAILED) {
       failedAt.put(callback.name(), position);
     }
-    if (event instanceof Event.Callback callback && isLate(callback)) {
+    if (isLate(callback)) {
       LateCallback late = new LateCallback(callback.epoch(), history.stored(callback.name()));
       requestsAffectedBy(callback).forEach(request -> request.lateCallbacks.add(late));
     }

@@ -27,25 +27,30 @@ final class StartChecker {
   }
 
   void accept(Event event, int position) {
-    history.member(event.source()).wasCandidate |= showsCandidacy(event);
-    if (event instanceof Event.FencesTried tried) {
-      checkFences(tried);
-    } else if (event instanceof Event.Happened happened && happened.fact() == Event.Fact.LEASE_LOST) {
-      unexplainedReopens.remove(event.source());
-    } else if (event instanceof Event.Callback callback && callback.stage() == Event.Stage.STARTS) {
-      checkLifecycle(callback);
-      checkLease(callback);
-      checkEpoch(callback, position);
-    } else if (event instanceof Event.Callback callback && callback.stage() == Event.Stage.STOPS) {
-      leastEpochs.merge(callback.name(), callback.epoch() + 1, Math::max);
+    Member member = history.member(event.source());
+    switch (event) {
+      case Event.Called call ->
+          member.wasCandidate |= call.method() == Event.Method.CAMPAIGN || call.method() == Event.Method.SERVE;
+      case Event.Callback callback -> callback(member, callback, position);
+      case Event.FencesTried tried -> checkFences(tried);
+      case Event.Happened happened when happened.fact() == Event.Fact.LEASE_LOST ->
+          unexplainedReopens.remove(event.source());
+      case Event.Happened _,Event.Subscribed _,Event.Notified _ -> {}
+      case Event.Seen _,Event.Stored _,Event.Claimed _ -> {}
+      case Event.Answered _,Event.JoinSucceeded _,Event.LeaveSucceeded _,Event.ResignSucceeded _ -> {}
+      case Event.Drained _,Event.StartGivenUp _,Event.WorkerFailed _,Event.Closing _,Event.ClosesFromWork _ -> {}
     }
   }
 
-  private static boolean showsCandidacy(Event event) {
-    if (event instanceof Event.Called call) {
-      return call.method() == Event.Method.CAMPAIGN || call.method() == Event.Method.SERVE;
+  private void callback(Member member, Event.Callback callback, int position) {
+    member.wasCandidate |= callback.name().isElection();
+    if (callback.stage() == Event.Stage.STARTS) {
+      checkLifecycle(callback);
+      checkLease(callback);
+      checkEpoch(callback, position);
+    } else if (callback.stage() == Event.Stage.STOPS) {
+      leastEpochs.merge(callback.name(), callback.epoch() + 1, Math::max);
     }
-    return event instanceof Event.Callback work && work.name().isElection();
   }
 
   /** Returns whether the member's state at a start is the state in which it decided on that start. */
