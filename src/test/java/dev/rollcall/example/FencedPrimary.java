@@ -12,9 +12,7 @@ import dev.rollcall.store.fdb.FdbStore;
 final class FencedPrimary {
   private static final Bytes COUNTER = Bytes.utf8("counter");
 
-  private FencedPrimary() {}
-
-  public static void main(String[] args) throws InterruptedException {
+  void main() throws InterruptedException {
     Store store = FdbStore.open(FdbOptions.DEFAULT); // Reads FDB_CLUSTER_FILE.
     ClusterMember member = ClusterMember.builder("counting", NodeId.of(System.getenv("NODE")), store).start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {

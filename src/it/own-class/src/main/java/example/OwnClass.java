@@ -16,8 +16,6 @@ import org.slf4j.LoggerFactory;
 public final class OwnClass {
   private static final Logger LOG = LoggerFactory.getLogger(OwnClass.class);
 
-  private OwnClass() {}
-
   /** The class under verification. */
   static class Semaphore {
     private final int permits;
@@ -66,7 +64,7 @@ public final class OwnClass {
   }
 
   /** Exits with 1 if the correct semaphore fails verification, or if a faulty one with an extra permit passes it. */
-  public static void main(String[] args) {
+  void main() {
     LOG.info("two permits: {} steps", verify(2).performed());
     try {
       verify(3);

@@ -8,7 +8,7 @@ import dev.rollcall.store.memory.MemoryStore;
 
 /** The sample of the README: a member joins, writes as the primary, and leaves. */
 public final class FirstMember {
-  public static void main(String[] args) {
+  void main() {
     Store store = new MemoryStore(); // In one process. On FoundationDB: FdbStore.open(FdbOptions.DEFAULT)
     try (ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store).start()) {
       System.out.println("joined " + member.join().join());

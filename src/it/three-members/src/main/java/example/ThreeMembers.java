@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 
 /** Three members in one process. The primary crashes, another is elected, and its shard moves. */
 public final class ThreeMembers {
-  public static void main(String[] args) throws InterruptedException {
+  void main() throws InterruptedException {
     Store store = new MemoryStore();
     List<ClusterMember> members = new ArrayList<>(List.of(join("n1", store), join("n2", store), join("n3", store)));
     ClusterMember primary = await(members, "is primary", ClusterMember::isPrimary);
