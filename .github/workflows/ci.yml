@@ -38,15 +38,15 @@ jobs:
           - {step: slow, minutes: 80}
           - {step: realtime, minutes: 40}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - name: Fetch the previous release
         run: git fetch --depth=1 origin "$(cat .ci/previous-release)"
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
       # Steps download different plugins, so a shared cache would have only those of the first job to finish.
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/.m2/repository
           key: maven-${{ matrix.step }}-${{ hashFiles('**/pom.xml') }}
@@ -54,7 +54,7 @@ jobs:
       - run: .ci/run ${{ matrix.step }}
       # A verdict that says no is the one most worth keeping. Unlike failure(), always() includes a timeout.
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.step }}
           path: &reports |
@@ -76,14 +76,14 @@ jobs:
     timeout-minutes: 15
     steps:
       # GitHub checks out a merge of the pull request, whose first parent is the base.
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 2
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/.m2/repository
           key: maven-spec-diff-${{ hashFiles('**/pom.xml') }}
@@ -94,7 +94,7 @@ jobs:
           BASE: HEAD^
         run: .ci/run spec-diff
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: spec-diff
           path: *reports
@@ -114,8 +114,8 @@ jobs:
       FDB_CLUSTER_FILE: /tmp/fdb.cluster
       FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
@@ -137,7 +137,7 @@ jobs:
           fdbcli --exec status
       - run: .ci/run ${{ matrix.step }}
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.step }}
           path: *reports

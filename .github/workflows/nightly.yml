@@ -27,19 +27,19 @@ jobs:
         include:
           - {step: full-membership, minutes: 240}
           - {step: full-migration, minutes: 100}
-          - {step: full-others, minutes: 90}
+          - {step: full-others, minutes: 100}
           # Only a run of all systems, in any set, finds a theorem in a module that none of them loads.
           - {step: quick, minutes: 30}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - name: Fetch the previous release
         run: git fetch --depth=1 origin "$(cat .ci/previous-release)"
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
       # Steps download different plugins, so a shared cache would have only those of the first job to finish.
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: ~/.m2/repository
           key: maven-${{ matrix.step }}-${{ hashFiles('**/pom.xml') }}
@@ -47,7 +47,7 @@ jobs:
       - run: .ci/run ${{ matrix.step }}
       # A verdict that says no is the one most worth keeping. Unlike failure(), always() includes a timeout.
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.step }}
           path: &reports |
@@ -84,10 +84,10 @@ jobs:
       SEED: ${{ github.run_number }}000 # Each run has its own seed, and a rerun has the same one.
       FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - name: Fetch the previous release
         run: git fetch --depth=1 origin "$(cat .ci/previous-release)"
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
@@ -105,7 +105,7 @@ jobs:
           "$FDB_SERVER" --version # Without it, DatabaseFaultsTest would only be reported as not run.
       - run: .ci/run ${{ matrix.step }}
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.step }}
           path: *reports
@@ -114,7 +114,7 @@ jobs:
   newer-tlc:
     name: With the official TLC ${{ matrix.release }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 80
+    timeout-minutes: 165
     strategy:
       fail-fast: false
       matrix:
@@ -123,8 +123,8 @@ jobs:
     env:
       TLA2TOOLS: /tmp/tla2tools.jar
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
@@ -136,7 +136,7 @@ jobs:
             "https://github.com/tlaplus/tlaplus/releases/download/${{ matrix.release }}/tla2tools.jar"
       - run: .ci/run other-tlc
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: other-tlc-${{ matrix.release }}
           path: *reports

@@ -20,13 +20,13 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
       - id: cache
-        uses: actions/cache/restore@v5
+        uses: actions/cache/restore@v6
         with:
           path: ~/rollcall
           key: rollcall-${{ env.ROLLCALL_COMMIT }}
@@ -47,14 +47,14 @@ jobs:
           tar xzf conformance/rollcall/target/rollcall-*.tar.gz -C ~/rollcall --strip-components 1
       # Saved now, so that a failed verification does not discard the build.
       - if: steps.cache.outputs.cache-hit != 'true'
-        uses: actions/cache/save@v5
+        uses: actions/cache/save@v6
         with:
           path: ~/rollcall
           key: rollcall-${{ env.ROLLCALL_COMMIT }}
       - id: verify
         run: ~/rollcall/bin/rollcall verify --spec spec/Lock.tla --exec "python3 lock.py" --no-export
       - if: always() && steps.verify.outcome != 'skipped'
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: verdict
           path: target/rollcall
