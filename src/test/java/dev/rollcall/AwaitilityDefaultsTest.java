@@ -17,7 +17,7 @@ class AwaitilityDefaultsTest {
 
   @Test
   void a_condition_is_evaluated_on_the_thread_that_waits() {
-    assertThat(await().until(Thread::currentThread, any -> true)).isSameAs(Thread.currentThread());
+    assertThat(await().until(Thread::currentThread, _ -> true)).isSameAs(Thread.currentThread());
   }
 
   @Test

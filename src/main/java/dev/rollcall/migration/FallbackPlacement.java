@@ -37,7 +37,7 @@ final class FallbackPlacement {
         chosen.remove(candidate.actor());
       }
       if (isRefused || (node != null && candidate.failedAt().contains(node))) {
-        byFailedAt.computeIfAbsent(candidate.failedAt(), any -> new ArrayList<>()).add(candidate);
+        byFailedAt.computeIfAbsent(candidate.failedAt(), _ -> new ArrayList<>()).add(candidate);
       }
     }
     byFailedAt.forEach((failedAt, again) -> {

@@ -26,7 +26,7 @@ public record PlacementBatch(List<MigrationCandidate> candidates, SortedMap<Node
   /** Returns this batch as if the node had that many fewer actors. */
   public PlacementBatch withFewerAt(NodeId node, int fewer) {
     SortedMap<NodeId, NodeLoad> lower = new TreeMap<>(loads);
-    lower.computeIfPresent(node, (any, load) -> new NodeLoad(node, Math.max(0, load.actors() - fewer), load.tags()));
+    lower.computeIfPresent(node, (_, load) -> new NodeLoad(node, Math.max(0, load.actors() - fewer), load.tags()));
     return new PlacementBatch(candidates, lower);
   }
 

@@ -70,7 +70,7 @@ public final class PlacementView {
     placements.read(actors);
     Map<ActorId, PlacementRecord> found = new TreeMap<>();
     actors.forEach(actor -> found.computeIfAbsent(actor,
-        any -> registry.<@Nullable PlacementRecord>readable(() -> placements.placement(actor), null)));
+        _ -> registry.<@Nullable PlacementRecord>readable(() -> placements.placement(actor), null)));
     return found;
   }
 

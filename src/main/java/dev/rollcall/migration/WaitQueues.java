@@ -115,7 +115,7 @@ public final class WaitQueues {
   }
 
   private Front read(ActorId name) {
-    return fronts.computeIfAbsent(name, any -> {
+    return fronts.computeIfAbsent(name, _ -> {
       List<KeyValue> entries = transaction.snapshot().getRange(keys.waiters(name), FRONT, false);
       return new Front(decode(context.keys(), entries), entries.size() == FRONT);
     });
@@ -162,7 +162,7 @@ public final class WaitQueues {
   }
 
   boolean leadsSeveral(ActorHost leader) {
-    return leadsSeveral.computeIfAbsent(leader, any -> registry.readable(() -> placements.load(leader) > 1, false));
+    return leadsSeveral.computeIfAbsent(leader, _ -> registry.readable(() -> placements.load(leader) > 1, false));
   }
 
   void join(ActorId name) {

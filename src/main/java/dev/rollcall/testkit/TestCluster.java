@@ -309,7 +309,7 @@ public final class TestCluster implements AutoCloseable {
    */
   public void await(String what, BooleanSupplier condition) {
     requireOpen();
-    poll(() -> what, () -> Optional.of(what).filter(any -> condition.getAsBoolean()));
+    poll(() -> what, () -> Optional.of(what).filter(_ -> condition.getAsBoolean()));
   }
 
   private <T> T poll(Supplier<String> what, Supplier<Optional<T>> attempt) {

@@ -78,7 +78,7 @@ final class ActorScenarios {
       PatternExamples.addItem(cluster.node(host.value()).member(), "cart-1", "tea").join();
     });
     scenario.awaitHeldUp();
-    TestNode victim = cluster.node(routes.get(routes.size() - 1).value());
+    TestNode victim = cluster.node(routes.getLast().value());
 
     scenario.begin(victim);
     for (String cart : List.of("cart-1", "cart-2")) {

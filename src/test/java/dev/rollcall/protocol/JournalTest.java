@@ -50,7 +50,7 @@ class JournalTest {
     cluster.isSuspendedFor(Duration.ofDays(1));
     n1.does(new SendHeartbeat());
     List<JournalEvent> events = TestJournal.events(cluster);
-    assertThat(events.get(events.size() - 1).millis()).isEqualTo(cluster.wallTime().toEpochMilli());
+    assertThat(events.getLast().millis()).isEqualTo(cluster.wallTime().toEpochMilli());
   }
 
   @ParameterizedTest

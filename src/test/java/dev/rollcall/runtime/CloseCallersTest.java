@@ -130,7 +130,7 @@ class CloseCallersTest {
     try (Held held = n1.acquire(OWN)) {
       Fence fence = held.fence();
       CompletableFuture<Held> next = n1.peer.lock(OWN).acquireAsync();
-      CompletableFuture<Boolean> wasFlushed = next.thenApply(any -> n1.timeline.contains("flushed"));
+      CompletableFuture<Boolean> wasFlushed = next.thenApply(_ -> n1.timeline.contains("flushed"));
       n1.beforeFlush = () -> {
         // A release of the lock would have begun before that of the election.
         await("the peer leads").until(n1.peer.election(REPORTS)::isLeader);

@@ -27,7 +27,7 @@ public final class MemberChecks implements TestCluster.Application, AutoCloseabl
 
   private void claimed(String process, long term) {
     Primary primary = new Primary(process, term);
-    if (primaries.isEmpty() || !primaries.get(primaries.size() - 1).equals(primary)) {
+    if (primaries.isEmpty() || !primaries.getLast().equals(primary)) {
       primaries.add(primary);
     }
   }

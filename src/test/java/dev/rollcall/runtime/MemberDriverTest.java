@@ -177,7 +177,7 @@ class MemberDriverTest {
     ManualMember n3 = new ManualMember("n3", slow);
     slow.onCall(call -> {
       if (call.isWriteOf(KEYS.viewNumber())) {
-        slow.onCall(any -> {});
+        slow.onCall(_ -> {});
         n3.pauseFor(LEASE.multipliedBy(2));
       }
     });

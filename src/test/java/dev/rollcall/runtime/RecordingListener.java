@@ -160,7 +160,7 @@ public final class RecordingListener implements MembershipListener, ActorFactory
 
   @Override
   public AutoCloseable open(ActorId actor, Fence fence) {
-    AtomicInteger inActor = inActors.computeIfAbsent(actor, any -> new AtomicInteger());
+    AtomicInteger inActor = inActors.computeIfAbsent(actor, _ -> new AtomicInteger());
     record("activated", actor + " " + fence.token(), inActor);
     return () -> record("deactivated", actor + " " + fence.token(), inActor);
   }

@@ -97,7 +97,7 @@ public final class HeartbeatWatch {
     }
     ClockReading began = member.node.reading();
     try (Transaction transaction = member.node.begin()) {
-      return poll(began, transaction.snapshot(), any -> {});
+      return poll(began, transaction.snapshot(), _ -> {});
     }
   }
 

@@ -110,7 +110,7 @@ public final class ProbeTask extends MemberTask {
   private Map<NodeId, String> peers() {
     Keys keys = member.node.keys();
     try (Transaction transaction = member.node.begin()) {
-      Consumer<ReadSet> more = probesAll ? wanted -> wanted.key(keys.viewNumber()) : none -> {};
+      Consumer<ReadSet> more = probesAll ? wanted -> wanted.key(keys.viewNumber()) : _ -> {};
       Map<NodeId, String> peers =
           reads.poll(transaction.snapshot(), more, view -> monitored(new Registry(view, keys, member.damage::found)));
       if (probesAll) {

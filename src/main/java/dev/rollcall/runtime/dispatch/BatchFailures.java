@@ -79,7 +79,7 @@ final class BatchFailures {
 
   void add(long generationOfRequest, Failure failure) {
     owner.change(() -> {
-      queued.computeIfAbsent(generationOfRequest, any -> new ArrayDeque<>()).add(failure);
+      queued.computeIfAbsent(generationOfRequest, _ -> new ArrayDeque<>()).add(failure);
       watch();
     });
     threads.deliver(() -> runAll(owner.decide(() -> isBusy ? Optional.empty() : nextInTurn()), this::nextInTurn));

@@ -128,7 +128,7 @@ final class ActorLocations {
     for (boolean isFirst = true;; isFirst = false) {
       CompletableFuture<Found> own = new CompletableFuture<>();
       AtomicBoolean isOwn = new AtomicBoolean();
-      CompletableFuture<Found> read = reads.computeIfAbsent(actor, any -> {
+      CompletableFuture<Found> read = reads.computeIfAbsent(actor, _ -> {
         // Check again: another thread's read may have filled the cache since this caller's miss.
         Found cached = cache.get(actor);
         if (cached != null && isTrusted(cached, epoch)) {

@@ -161,7 +161,7 @@ final class LivenessCheck {
   }
 
   Optional<Complaint> complaint() {
-    return Optional.ofNullable(silence).filter(any -> isNobodyAlive).map(found -> new Complaint(Code.NO_LIVE_MEMBER,
+    return Optional.ofNullable(silence).filter(_ -> isNobodyAlive).map(found -> new Complaint(Code.NO_LIVE_MEMBER,
         "no member has sent a heartbeat for " + clock.since(found.sinceNanos).toSeconds()
             + " s, so the view, the primary and all locations name nodes that are down or cannot reach the store"));
   }

@@ -80,7 +80,7 @@ final class PlacementWatches {
     }
 
     synchronized void release(Object user) {
-      held.computeIfPresent(user, (any, own) -> own > 1 ? own - 1 : null);
+      held.computeIfPresent(user, (_, own) -> own > 1 ? own - 1 : null);
     }
   }
 

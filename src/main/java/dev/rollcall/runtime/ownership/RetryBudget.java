@@ -234,7 +234,7 @@ public final class RetryBudget {
 
     /** @param isUnreadable whether the store was unavailable, as opposed to a conflict or an unknown outcome */
     public void failed(ActorId name, boolean isUnreadable) {
-      Failing known = failing.computeIfAbsent(name, any -> new Failing(name, owner.nanos()));
+      Failing known = failing.computeIfAbsent(name, _ -> new Failing(name, owner.nanos()));
       known.failures = Math.min(known.failures + 1, FREE_ATTEMPTS);
       known.activeNanos = owner.nanos();
       if (!isUnreadable) {
@@ -274,7 +274,7 @@ public final class RetryBudget {
     private Optional<String> unreadable() {
       return Optional.ofNullable(reported)
           .filter(name -> failing.get(name.name) == name && name.unreadableSinceNanos != null && !isQuiet(name))
-          .map(any -> subject);
+          .map(_ -> subject);
     }
 
     /** Schedules the retries of one piece of work, one at a time. */

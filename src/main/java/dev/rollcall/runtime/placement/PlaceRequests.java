@@ -249,7 +249,7 @@ public final class PlaceRequests {
         answerWithoutStep(request, request.placement());
       } else {
         request.ifApplied = null;
-        writing.computeIfAbsent(request.actor, any -> new ArrayList<>()).add(request);
+        writing.computeIfAbsent(request.actor, _ -> new ArrayList<>()).add(request);
       }
     }
     return placer.commitEach(store, plan, List.copyOf(writing.keySet()), (actor, result) -> writing

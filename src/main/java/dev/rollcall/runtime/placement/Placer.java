@@ -205,7 +205,7 @@ final class Placer {
   CompletableFuture<Void> commitEach(
       Store store, PlacementPlan plan, List<ActorId> actors, BiConsumer<ActorId, StepGroup.Result> results) {
     PlaceActor action = context.actions.action(PlaceActor.class);
-    return DONE.thenComposeAsync(any -> {
+    return DONE.thenComposeAsync(_ -> {
       if (plan.commitEach(member.node.withStore(store), process.get(), action, actors, results)) {
         return DONE;
       }

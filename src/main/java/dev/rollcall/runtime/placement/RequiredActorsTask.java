@@ -67,7 +67,7 @@ public final class RequiredActorsTask extends MemberTask {
 
   @Override
   public void addComplaints(List<Complaint> found) {
-    complaint.filter(any -> member.wantsMembership()).ifPresent(found::add);
+    complaint.filter(_ -> member.wantsMembership()).ifPresent(found::add);
   }
 
   private boolean isEnabled() {

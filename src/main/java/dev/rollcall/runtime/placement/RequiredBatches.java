@@ -69,7 +69,7 @@ final class RequiredBatches {
       if (runs.isEmpty() || rangeStarts.contains(actor)) {
         runs.add(new ArrayList<>());
       }
-      runs.get(runs.size() - 1).add(actor);
+      runs.getLast().add(actor);
     }
     return runs.size() > MAX_RANGES ? Optional.empty() : Optional.of(new Scan(runs));
   }
@@ -102,7 +102,7 @@ final class RequiredBatches {
     entries.forEach(entry -> placements.put(entry.key(), entry.value()));
     for (ActorId actor : run) {
       Bytes key = keys.placement(actor);
-      if (entries.size() == limit(run) && key.compareTo(entries.get(entries.size() - 1).key()) > 0) {
+      if (entries.size() == limit(run) && key.compareTo(entries.getLast().key()) > 0) {
         rangeStarts.add(actor);
         return Finding.INCOMPLETE;
       }
@@ -115,7 +115,7 @@ final class RequiredBatches {
   }
 
   private KeyRange range(List<ActorId> run) {
-    return new KeyRange(keys.placement(run.get(0)), keys.placement(run.get(run.size() - 1)).successor());
+    return new KeyRange(keys.placement(run.get(0)), keys.placement(run.getLast()).successor());
   }
 
   private static int limit(List<ActorId> run) {

@@ -100,12 +100,12 @@ class RangesTest {
   /** Returns the field for a number stored under its own key. Test values are capped at {@code max}. */
   private static Field number(Function<Keys, Bytes> key, Function<ReadView, Object> read, long max) {
     return new Field("the number", n -> new ValueWriter(1).writeLong(Math.min(n, max)).toBytes(),
-        (ignored, value) -> read.apply(holding(key, value)), 1);
+        (_, value) -> read.apply(holding(key, value)), 1);
   }
 
   private static Field counter(Function<Keys, Bytes> key, Function<Placements, Object> read) {
     return new Field("the counter", Bytes::littleEndian,
-        (ignored, value) -> read.apply(new Placements(holding(key, value), KEYS)), 0);
+        (_, value) -> read.apply(new Placements(holding(key, value), KEYS)), 0);
   }
 
   private static ReadView holding(Function<Keys, Bytes> key, Bytes value) {

@@ -216,7 +216,7 @@ class ActorsTest {
     ManualMember n1 = joined(new ManualMember("n1", link));
     link.onCall(call -> {
       if (call.name().equals("tryCommit")) {
-        link.onCall(any -> {});
+        link.onCall(_ -> {});
         n1.driver().close();
       }
     });

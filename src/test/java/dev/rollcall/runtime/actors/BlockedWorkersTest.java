@@ -67,7 +67,7 @@ class BlockedWorkersTest {
 
   private void closeOnThread(Runnable task) {
     closing.add(new Thread(task));
-    closing.get(closing.size() - 1).start();
+    closing.getLast().start();
   }
 
   private static void runAll(Queue<Runnable> tasks) {
@@ -180,7 +180,7 @@ class BlockedWorkersTest {
   @Test
   void a_handler_may_wait_for_the_stage_of_an_earlier_request_but_not_for_a_later_request() {
     n1.advanceUntilDone(actors.activate(CART));
-    CompletableFuture<Object> earlier = actors.worker(CART, Object.class).thenCompose(any -> new CompletableFuture<>());
+    CompletableFuture<Object> earlier = actors.worker(CART, Object.class).thenCompose(_ -> new CompletableFuture<>());
     List<CompletableFuture<Object>> later = new ArrayList<>();
     CompletableFuture<Void> handled = actors.worker(CART, Object.class).thenRun(() -> {
       assertThatThrownBy(() -> earlier.get(0, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);

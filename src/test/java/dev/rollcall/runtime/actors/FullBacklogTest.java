@@ -218,7 +218,7 @@ class FullBacklogTest {
 
   @Test
   void a_wait_ends_as_soon_as_one_request_has_been_taken() {
-    CompletableFuture<Boolean> hadEnded = worker().thenApply(any -> waits.get(0).end().isDone());
+    CompletableFuture<Boolean> hadEnded = worker().thenApply(_ -> waits.get(0).end().isDone());
     run(opens);
     request(FULL - 1);
     duringWait = () -> {
@@ -253,7 +253,7 @@ class FullBacklogTest {
   /** In strict order, a handler's own requests belong to the backlog that it is part of. */
   @Test
   void no_call_waits_on_a_thread_that_runs_the_steps_the_transactions_or_that_backlog() {
-    CompletableFuture<Object> inHandler = worker().thenCompose(any -> worker());
+    CompletableFuture<Object> inHandler = worker().thenCompose(_ -> worker());
     request(FULL);
     run(opens);
 

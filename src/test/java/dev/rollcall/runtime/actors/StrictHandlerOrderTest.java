@@ -129,7 +129,7 @@ class StrictHandlerOrderTest {
   @Test
   void a_handler_does_not_inherit_the_interrupt_of_the_one_before() throws Exception {
     holdUpFirstHandler(() -> Thread.currentThread().interrupt());
-    CompletableFuture<Boolean> isInterrupted = worker().thenApply(any -> Thread.interrupted());
+    CompletableFuture<Boolean> isInterrupted = worker().thenApply(_ -> Thread.interrupted());
 
     mayReturn.countDown();
 

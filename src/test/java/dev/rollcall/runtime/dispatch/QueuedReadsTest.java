@@ -40,7 +40,7 @@ class QueuedReadsTest {
   @Test
   void the_result_of_a_read_does_not_wait_behind_later_reads() {
     dispatcher.read(reads::incrementAndGet, dispatcher.replies.<Integer>open(ReplyKind.REQUEST).reply());
-    CompletableFuture<Integer> readsAtDelivery = answer.thenApply(any -> reads.get());
+    CompletableFuture<Integer> readsAtDelivery = answer.thenApply(_ -> reads.get());
     tasks.get(0).run();
 
     assertThat(readsAtDelivery).isCompletedWithValue(1);

@@ -207,7 +207,7 @@ class ReliableExecutorTest {
       events.publish("evicted", MembershipListener::evicted);
     }
     n1.listener().onEvent(first -> n1.listener().onEvent(second -> {
-      n1.listener().onEvent(any -> {});
+      n1.listener().onEvent(_ -> {});
       events.publish("superseded", MembershipListener::superseded);
     }));
     List.copyOf(tasks).forEach(Runnable::run);

@@ -38,7 +38,7 @@ class GracefulLeaveTest {
   /** The faults of the next transactions on {@link #scripted}. */
   private final Queue<Fault> faults = new ArrayDeque<>();
   private final ScriptedStore scripted =
-      new ScriptedStore(store, any -> faults.isEmpty() ? Fault.NONE : faults.remove());
+      new ScriptedStore(store, _ -> faults.isEmpty() ? Fault.NONE : faults.remove());
   private final RecordingLogger log = new RecordingLogger();
 
   @Test

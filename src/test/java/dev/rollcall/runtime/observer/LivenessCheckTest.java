@@ -241,7 +241,7 @@ class LivenessCheckTest {
   @Test
   void an_observer_follows_the_view_while_heartbeats_are_unreadable() {
     ManualMember.join(n1);
-    onHeartbeatRead = any -> {
+    onHeartbeatRead = _ -> {
       throw new StoreUnavailableException("injected");
     };
 

@@ -155,7 +155,7 @@ class ActorStartTest {
       assertThat(pauses.get(i)).as("pauses %s", pauses).isGreaterThan(pauses.get(i - 1).minus(POLL));
     }
     assertThat(pauses.get(0)).isLessThan(POLL.multipliedBy(3));
-    assertThat(pauses.get(pauses.size() - 1)).isBetween(RestartDelay.MAX_BACKOFF,
+    assertThat(pauses.getLast()).isBetween(RestartDelay.MAX_BACKOFF,
         RestartDelay.MAX_BACKOFF.plus(POLL.multipliedBy(2)));
     assertThat(status().actorsReleased()).isEqualTo(1);
     assertThat(n1.driver().health().complaints()).singleElement()

@@ -52,7 +52,7 @@ class PlacementLimitTest {
       @Override
       public Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, SortedMap<NodeId, Long> loads) {
         inCall.run();
-        return candidates.stream().collect(Collectors.toMap(MigrationCandidate::actor, any -> NodeId.of(target)));
+        return candidates.stream().collect(Collectors.toMap(MigrationCandidate::actor, _ -> NodeId.of(target)));
       }
 
       @Override

@@ -41,7 +41,7 @@ class AnsweringOnlyTest {
     TcpProbes own = TcpProbes.open(node, "test", settings);
     probes.add(own);
     members.add(ClusterMember.builder("test", node, store).config(CONFIG).address(own.address()).probes(own).start());
-    members.get(members.size() - 1).join().get(30, TimeUnit.SECONDS);
+    members.getLast().join().get(30, TimeUnit.SECONDS);
   }
 
   @ParameterizedTest

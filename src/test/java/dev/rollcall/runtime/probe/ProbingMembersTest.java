@@ -45,7 +45,7 @@ class ProbingMembersTest {
       probes.put(node, linked);
       members.add(ClusterMember.builder("test", node, store).config(CONFIG).address(linked.address()).probes(linked)
           .listener(new DisruptionRecorder(node)).start());
-      members.get(members.size() - 1).join().get(30, TimeUnit.SECONDS);
+      members.getLast().join().get(30, TimeUnit.SECONDS);
     }
     await("all reach each other").until(() -> members.stream().allMatch(
         m -> members.stream().allMatch(other -> m == other || reaches(m, other))));

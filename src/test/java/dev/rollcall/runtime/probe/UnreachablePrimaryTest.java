@@ -42,7 +42,7 @@ class UnreachablePrimaryTest {
       probes.put(node, linked);
       members.add(ClusterMember.builder("test", node, store).config(CONFIG).address(linked.address()).probes(linked)
           .start());
-      members.get(members.size() - 1).join().get(30, TimeUnit.SECONDS);
+      members.getLast().join().get(30, TimeUnit.SECONDS);
     }
     assertThat(members.get(0).isPrimary()).isTrue();
   }

@@ -98,7 +98,7 @@ class ViewSyncTest {
       if (call.name().equals("watch")) {
         polled.set(true);
       } else if (call.name().equals(HookedLink.BEGIN) && polled.get()) {
-        link.onCall(any -> {});
+        link.onCall(_ -> {});
         link.cut();
       }
     });

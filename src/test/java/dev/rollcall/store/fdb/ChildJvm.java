@@ -90,7 +90,7 @@ public final class ChildJvm implements AutoCloseable {
   /** Returns the last line of output so far, or an empty string. */
   public String lastLine() {
     synchronized (lines) {
-      return lines.isEmpty() ? "" : lines.get(lines.size() - 1);
+      return lines.isEmpty() ? "" : lines.getLast();
     }
   }
 

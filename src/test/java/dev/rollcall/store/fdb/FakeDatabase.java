@@ -169,7 +169,7 @@ final class FakeDatabase {
     } else if (method.getName().equals("getRange")) {
       recorded.calls.add(isSnapshot ? "get range from snapshot" : "get range");
       List<KeyValue> entries = List.of(new KeyValue(IN_RANGE.toByteArray(), IN_RANGE.toByteArray()));
-      return proxy(AsyncIterable.class, (asList, none) -> CompletableFuture.completedFuture(entries));
+      return proxy(AsyncIterable.class, (asList, _) -> CompletableFuture.completedFuture(entries));
     }
     recorded.calls.add(isSnapshot ? "get from snapshot" : "get");
     return delayedReads.isEmpty() ? CompletableFuture.completedFuture(null) : delayedReads.remove();

@@ -73,7 +73,7 @@ class FdbClientMissingTest {
     assertThat(output).hasSizeGreaterThanOrEqualTo(3).contains("memory: value");
     List<String> errors = output.stream().filter(line -> line.startsWith("missing: ")).toList();
     assertThat(errors).satisfiesAnyOf(
-        none -> assertThat(output.subList(1, 3)).containsOnly("opened"),
+        _ -> assertThat(output.subList(1, 3)).containsOnly("opened"),
         both -> assertThat(both).hasSize(2).allSatisfy(line -> assertThat(line)
             .startsWith("missing: FoundationDB's native client cannot be loaded")
             .endsWith(LOCAL_ADVICE)));

@@ -112,7 +112,7 @@ class FdbDifferentialTest {
 
     private void fill() {
       Client client = begin("first", false);
-      keys.stream().filter(any -> random.nextBoolean()).map(this::set).forEach(client.transactions::agreeOn);
+      keys.stream().filter(_ -> random.nextBoolean()).map(this::set).forEach(client.transactions::agreeOn);
       for (int i = random.nextInt(4); i > 0; i--) {
         client.transactions.agreeOn(append(client));
       }

@@ -170,7 +170,7 @@ class ForwardingTest {
       case "List" -> List.of(Bytes.EMPTY);
       case "KeyRange" -> KeyRange.single(Bytes.EMPTY);
       case "Duration" -> Duration.ofSeconds(7);
-      case "Consumer" -> (Consumer<Object>) ignored -> {};
+      case "Consumer" -> (Consumer<Object>) _ -> {};
       case "Function" -> Function.identity();
       case "CompletableFuture" -> new CompletableFuture<Void>();
       case "CommitOutcome" -> CommitOutcome.Committed.READ_ONLY;

@@ -127,7 +127,7 @@ final class TestFailures {
     String again = command.with(ONLY_TRACE, test);
     Function<DivergenceReport, String> text = System.getProperty(ONLY_TRACE) == null ? this::brief : this::full;
     if (similar.isPresent()) {
-      text = any -> headline(report) + "\nAs in " + similar.get() + ". For the steps: " + again;
+      text = _ -> headline(report) + "\nAs in " + similar.get() + ". For the steps: " + again;
     }
     return new AssertionError(name + " diverges; " + save(report, fileFor(name, report.text()), again, text));
   }

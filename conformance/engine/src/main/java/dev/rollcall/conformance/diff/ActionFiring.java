@@ -81,7 +81,7 @@ final class ActionFiring {
       this.actions = actions;
       for (Definition definition : definitions) {
         for (Definition.Part part : definition.parts()) {
-          mentions.computeIfAbsent(definition.name(), any -> new HashSet<>()).addAll(namesIn(part.text()));
+          mentions.computeIfAbsent(definition.name(), _ -> new HashSet<>()).addAll(namesIn(part.text()));
           if (part.kind() == Definition.Kind.EFFECT) {
             aboveStateLevel.add(definition.name());
             if (TEMPORAL.matcher(part.text()).find()) {

@@ -117,7 +117,7 @@ final class StepComparison {
 
   private void add(StatePair from, StateHandle to, ActionLabel by, boolean isNew) {
     found.computeIfAbsent((by == null ? TraceState.INIT : by.action()) + isNew,
-        any -> new OneSided(isNew, trace(from, to, by)));
+        _ -> new OneSided(isNew, trace(from, to, by)));
   }
 
   private static List<TraceState> trace(StatePair from, StateHandle to, ActionLabel by) {

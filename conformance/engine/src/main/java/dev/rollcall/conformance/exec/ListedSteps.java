@@ -52,7 +52,7 @@ final class ListedSteps {
     Map<Model, ListedSteps> byModel = new HashMap<>();
     for (TraceSource source : traces) {
       try (TraceStream trace = source.open()) {
-        ListedSteps found = byModel.computeIfAbsent(Model.of(trace.header()), any -> new ListedSteps());
+        ListedSteps found = byModel.computeIfAbsent(Model.of(trace.header()), _ -> new ListedSteps());
         Optional.ofNullable(trace.header().notes().get("tried")).ifPresent(found.tried::add);
         trace.forEachRemaining(found::add);
       } catch (TraceFormatException e) {
@@ -90,7 +90,7 @@ final class ListedSteps {
   }
 
   private void addValue(Value value) {
-    if (valuesByText.computeIfAbsent(value.toString(), any -> new HashSet<>()).add(value)) {
+    if (valuesByText.computeIfAbsent(value.toString(), _ -> new HashSet<>()).add(value)) {
       value.parts().forEach(this::addValue);
     }
   }

@@ -45,7 +45,7 @@ final class ConfigSections {
   /** Returns the name under which the entries after a word are kept, or empty if the word begins no section. */
   static Optional<String> sectionOf(String word) {
     return Optional.of(SYNONYMS.getOrDefault(word, word))
-        .filter(any -> word.equals(WITHOUT) || ConfigFile.isKeyword(word));
+        .filter(_ -> word.equals(WITHOUT) || ConfigFile.isKeyword(word));
   }
 
   /**
@@ -79,7 +79,7 @@ final class ConfigSections {
     } else if (keyword.equals(CONSTANTS)) {
       assign(String.join(" ", words));
     } else {
-      Map<String, String> section = sections.computeIfAbsent(keyword, any -> new LinkedHashMap<>());
+      Map<String, String> section = sections.computeIfAbsent(keyword, _ -> new LinkedHashMap<>());
       if (!LISTS.contains(keyword)) {
         section.clear();
       }
@@ -132,7 +132,7 @@ final class ConfigSections {
     }
     for (int i = 0; i < names.size(); i++) {
       int end = i + 1 < names.size() ? names.get(i + 1).start() : text.length();
-      sections.computeIfAbsent(CONSTANTS, any -> new LinkedHashMap<>())
+      sections.computeIfAbsent(CONSTANTS, _ -> new LinkedHashMap<>())
           .put(names.get(i).group(1), text.substring(names.get(i).start(), end).strip());
     }
   }

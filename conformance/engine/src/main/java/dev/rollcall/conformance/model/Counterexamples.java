@@ -76,7 +76,7 @@ public final class Counterexamples {
     List<String> lines = new ArrayList<>();
     if (counterexample.stuttering()) {
       lines.add("then it stutters forever in this state:");
-      values(steps.getLast(), any -> true).forEach(value -> lines.add("  " + value));
+      values(steps.getLast(), _ -> true).forEach(value -> lines.add("  " + value));
     } else if (counterexample.loopStart().isPresent()) {
       lines.add("then back to state " + counterexample.loopStart().getAsInt()
           + counterexample.loopLabel().map(label -> " by " + label.step()).orElse(""));
@@ -93,7 +93,7 @@ public final class Counterexamples {
     Map<String, Value> before = Map.of();
     for (TraceState state : trace.states()) {
       lines.add(String.format(Locale.ROOT, "%4d  %s", state.index(), state.step()));
-      List<String> details = state.index() == 0 ? values(state, any -> true) : Difference.changes(before, state.vars());
+      List<String> details = state.index() == 0 ? values(state, _ -> true) : Difference.changes(before, state.vars());
       details.forEach(detail -> lines.add("        " + detail));
       before = state.vars();
     }
@@ -112,7 +112,7 @@ public final class Counterexamples {
       });
     } catch (SpecErrorException e) {
       // TLC may have found the violation before it reached an initial state that it cannot evaluate.
-      return values(first, any -> true);
+      return values(first, _ -> true);
     }
   }
 

@@ -30,7 +30,7 @@ final class DumpActions {
         .map(action -> unqualified(action.name())).collect(Collectors.toSet());
     for (Definition definition : spec.definitions()) {
       Set<String> words =
-          wordsByDefinition.computeIfAbsent(definition.head().replaceFirst("\\(.*", ""), any -> new HashSet<>());
+          wordsByDefinition.computeIfAbsent(definition.head().replaceFirst("\\(.*", ""), _ -> new HashSet<>());
       definition.parts().forEach(part -> words.addAll(List.of(part.text().split("\\W+"))));
     }
   }

@@ -42,7 +42,7 @@ public final class EntryNames {
       return false;
     }
     return matches.computeIfAbsent(List.of(entry.module(), entry.cfg()),
-        any -> match(entry.module(), configurations.text(entry.cfg())));
+        _ -> match(entry.module(), configurations.text(entry.cfg())));
   }
 
   /** Returns whether the configuration of a mutant lists the property that it must violate. */
@@ -67,7 +67,7 @@ public final class EntryNames {
   }
 
   private Set<String> definitions(String root) {
-    return definitionsByRoot.computeIfAbsent(root, any -> ModuleFiles.of(specDir, root).stream()
+    return definitionsByRoot.computeIfAbsent(root, _ -> ModuleFiles.of(specDir, root).stream()
         .flatMap(file -> ModuleFiles.definitions(file).stream()).map(Definition::name).collect(Collectors.toSet()));
   }
 

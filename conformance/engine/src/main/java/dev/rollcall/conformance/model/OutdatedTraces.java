@@ -87,7 +87,7 @@ public final class OutdatedTraces {
    */
   public boolean requireCurrent(TraceHeader header, String name) {
     String hash = header.notes().get(SpecHash.NOTE);
-    return hash == null || hasModel.computeIfAbsent(List.of(header.module(), header.model(), hash), any -> {
+    return hash == null || hasModel.computeIfAbsent(List.of(header.module(), header.model(), hash), _ -> {
       List<TlcRun> named = models.apply(header).filter(model -> model.rootModule().equals(header.module())).toList();
       if (!named.isEmpty() && named.stream().noneMatch(model -> isCurrent(header, model))) {
         throw outdated(name, named.get(0), header.model());

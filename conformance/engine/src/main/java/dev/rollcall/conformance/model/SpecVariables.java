@@ -72,7 +72,7 @@ public final class SpecVariables {
     List<Expression> steps = nextStateActions(spec);
     return spec.variables().stream().flatMap(variable -> Stream.concat(
         initial.stream().limit(1)
-            .filter(any -> initial.stream().noneMatch(formula -> mentioned(formula, ANYWHERE).contains(variable)))
+            .filter(_ -> initial.stream().noneMatch(formula -> mentioned(formula, ANYWHERE).contains(variable)))
             .map(first -> first.at() + ": the initial state gives no value to " + variable),
         steps.stream().flatMap(step -> omitting(step, variable, "the next-state action"))));
   }
@@ -129,7 +129,7 @@ public final class SpecVariables {
    * in an operand of such an operator.
    */
   private Set<Symbol> mentioned(Expression formula, Set<String> under) {
-    IdentityHashMap<Expression, Set<Symbol>> known = cached.computeIfAbsent(under, any -> new IdentityHashMap<>());
+    IdentityHashMap<Expression, Set<Symbol>> known = cached.computeIfAbsent(under, _ -> new IdentityHashMap<>());
     Set<Symbol> found = known.get(formula);
     if (found == null) {
       found = collect(formula, under);

@@ -71,7 +71,7 @@ public final class Witnesses {
   /** Returns whether TLC can load the search for a witness. */
   public boolean loads(Manifest.Witness witness) {
     try {
-      return Tlc.evaluate(query(witness), any -> true);
+      return Tlc.evaluate(query(witness), _ -> true);
     } catch (SpecErrorException e) {
       return false;
     }

@@ -115,7 +115,7 @@ public final class ProofMutants {
     }
     Map<String, Optional<Gap>> byDefinition = new ConcurrentHashMap<>();
     Function<String, Optional<Gap>> baseline = definition -> checksBaseline
-        ? byDefinition.computeIfAbsent(definition, any -> original.firstGap(unmutated, definition, ""))
+        ? byDefinition.computeIfAbsent(definition, _ -> original.firstGap(unmutated, definition, ""))
         : Optional.empty();
     ConcurrentLinkedQueue<Manifest.Mutant> left = new ConcurrentLinkedQueue<>(selected.keySet());
     IntStream.range(0, Math.min(workers, selected.size())).parallel().forEach(worker -> Tlc.reading(read -> {

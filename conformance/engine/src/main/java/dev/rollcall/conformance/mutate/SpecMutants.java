@@ -172,7 +172,7 @@ public final class SpecMutants {
 
   private static Optional<Outcome> loadError(TlcRun run) {
     try {
-      return Tlc.evaluate(run, any -> Optional.empty());
+      return Tlc.evaluate(run, _ -> Optional.empty());
     } catch (SpecErrorException e) {
       return Optional.of(e.error());
     }

@@ -24,7 +24,7 @@ public record MessageRow(String kind, String text, List<String> sources) {
   public static List<MessageRow> of(Map<String, List<TlcMessage>> bySource) {
     Map<TlcMessage, Set<String>> sources = new LinkedHashMap<>();
     bySource.forEach((source, messages) -> messages
-        .forEach(message -> sources.computeIfAbsent(message, any -> new LinkedHashSet<>()).add(source)));
+        .forEach(message -> sources.computeIfAbsent(message, _ -> new LinkedHashSet<>()).add(source)));
     return sources.entrySet().stream()
         .map(each -> new MessageRow(each.getKey().kind().label(), each.getKey().text(), List.copyOf(each.getValue())))
         .toList();

@@ -140,7 +140,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
 
   /** Returns the bytecode of a class, patched if it belongs to TLC, or empty if the class does not exist. */
   private static Optional<byte[]> classFile(String name) {
-    return CLASS_FILES.computeIfAbsent(name, any -> classFile(name, TLC_SOURCE));
+    return CLASS_FILES.computeIfAbsent(name, _ -> classFile(name, TLC_SOURCE));
   }
 
   static Optional<byte[]> classFile(String name, ClassLoader tlc) {

@@ -25,7 +25,7 @@ public final class NoStates {
         : " Correct the initial predicate or the constants"
             + (spec.constraints().isEmpty() ? "" : ", or the CONSTRAINT " + String.join(", ", spec.constraints()));
     // The configuration of a run with an overlay is generated, so its name would mean nothing to the user.
-    Optional<String> file = Optional.of(run.configFile().toFile().getName()).filter(any -> run.overlayDir().isEmpty());
+    Optional<String> file = Optional.of(run.configFile().toFile().getName()).filter(_ -> run.overlayDir().isEmpty());
     return run.atOrigin(
         new Outcome.SpecError(MESSAGE + (translation.isEmpty() ? remedy : translation), file, 0, 0, List.of()));
   }

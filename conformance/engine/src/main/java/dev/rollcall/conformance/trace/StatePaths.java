@@ -34,7 +34,7 @@ public final class StatePaths {
 
   private static Optional<Value> find(String at, Value value, String path) {
     if (!isInside(path, at)) {
-      return Optional.of(value).filter(any -> path.equals(at));
+      return Optional.of(value).filter(_ -> path.equals(at));
     }
     return value.asFunction().entrySet().stream()
         .flatMap(entry -> find(child(at, entry.getKey(), path), entry.getValue(), path).stream()).findFirst();

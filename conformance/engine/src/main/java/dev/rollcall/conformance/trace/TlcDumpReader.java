@@ -139,7 +139,7 @@ final class TlcDumpReader {
     in.enterState(number);
     in.next(JsonToken.START_OBJECT, "the variables as an object");
     State copy = new State(number, fields());
-    State first = states.computeIfAbsent(number, any -> copy);
+    State first = states.computeIfAbsent(number, _ -> copy);
     if (!first.equals(copy)) {
       throw in.fail("the state has other values earlier in the file", WRITE_AGAIN);
     }

@@ -107,7 +107,7 @@ final class StepIndex {
    */
   List<ActionLabel> related(Set<Value> names, StateHandle state) {
     read(state);
-    return related.computeIfAbsent(names, any -> actions.stream()
+    return related.computeIfAbsent(names, _ -> actions.stream()
         .filter(label -> unlogged.contains(label.action()))
         .filter(label -> label.params().values().stream().allMatch(value -> isRelated(value, names))).toList());
   }

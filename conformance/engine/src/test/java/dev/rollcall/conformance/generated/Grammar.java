@@ -68,7 +68,7 @@ final class Grammar {
 
   Expr guard(int depth) {
     if (depth == 0) {
-      return !messages.isEmpty() && random.nextBoolean() ? about(messages.get(messages.size() - 1))
+      return !messages.isEmpty() && random.nextBoolean() ? about(messages.getLast())
           : about(pick(random, model.variables()));
     }
     return either(() -> guard(0), () -> guard(0), () -> guard(depth - 1).or(guard(depth - 1)),
@@ -86,7 +86,7 @@ final class Grammar {
     String each = "e" + ++bound;
     scope.add(name(each));
     Expr formula = body.apply(name(each));
-    scope.remove(scope.size() - 1);
+    scope.removeLast();
     return random.nextBoolean() ? set.exists(each, formula) : set.forAll(each, formula);
   }
 

@@ -180,7 +180,7 @@ final class RandomSpec {
   private String with(Name name, Supplier<String> text) {
     names.add(name);
     String written = text.get();
-    names.remove(names.size() - 1);
+    names.removeLast();
     return written;
   }
 
@@ -212,7 +212,7 @@ final class RandomSpec {
         names.stream().filter(name -> name.kind == kind && (depth > 0 || name.params.isEmpty())).toList();
     if (!fitting.isEmpty() && random.nextInt(4) < (depth > 0 ? 1 : 3)) {
       // Prefers the innermost name, which is the most likely to expose a scoping bug.
-      return use(random.nextInt(3) == 0 ? fitting.get(fitting.size() - 1) : one(fitting), depth);
+      return use(random.nextInt(3) == 0 ? fitting.getLast() : one(fitting), depth);
     }
     return "(" + (depth <= 0 ? plain(kind) : random.nextInt(5) == 0 ? anyKind(kind, depth - 1) : switch (kind) {
       case BOOL -> bool(depth - 1);

@@ -258,7 +258,7 @@ class ExportedTracesTest {
         esac; echo "{$a\\"state\\":{\\"x\\":\\"$x\\"}}"; done
         """;
     try (ChildProcess child = ChildProcess.factory(List.of("sh", "-c", script, crashes.toString()),
-        ChildProcess.Options.forTraces(traces, header -> Optional.of(run).filter(any -> knowsModel)))) {
+        ChildProcess.Options.forTraces(traces, header -> Optional.of(run).filter(_ -> knowsModel)))) {
       assertThat(replay(child, traces).failures()).isEmpty();
     }
 

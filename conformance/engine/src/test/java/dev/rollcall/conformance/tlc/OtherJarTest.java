@@ -87,7 +87,8 @@ class OtherJarTest {
   @Test
   void a_tlc_jar_that_cannot_be_patched_is_rejected_with_the_patch_names() throws Exception {
     Path jar = renamed(
-        Map.of("$TableauLiveChecker", "$TableauOnlyChecker", "isLocallyConsistent", "isLocallyCompatible", "toDNF", "asDNF"));
+        Map.of("$TableauLiveChecker", "$TableauOnlyChecker", "isLocallyConsistent", "isLocallyCompatible", "toDNF",
+            "asDNF"));
     assertThat(check(jar)).contains("patch tlc2.tool.liveness.LiveCheck$TableauLiveChecker.recordNode",
         "patch tlc2.tool.liveness.TBPar.isLocallyConsistent", "patch tlc2.tool.liveness.LNConj.toDNF");
   }

@@ -47,7 +47,7 @@ class StoppedRunsTest {
       }
     }
     assertThat(reports).isNotEmpty();
-    assertThat(reports.get(reports.size() - 1).distinct()).isPositive();
+    assertThat(reports.getLast().distinct()).isPositive();
     eventuallyNoTlcThread();
   }
 

@@ -62,7 +62,7 @@ class TransitionListenerTest {
     Tlc.check(TlcRun.of(module, config).withWorkers(1).withTransitions(listener));
     StateHandle zero = initial.get(0);
     String guard = "{0, 1} \\ {n} (Other.tla, line 5)";
-    assertThat(zero.offered().stream().map(step -> zero.guards(step, any -> true)).toList())
+    assertThat(zero.offered().stream().map(step -> zero.guards(step, _ -> true)).toList())
         .isEqualTo(List.of(Map.of(guard, true), Map.of(guard, false)));
   }
 

@@ -23,8 +23,8 @@ class CachedExplorationsTest extends DoorVerification {
   private boolean isReused(ExploreOptions checks, Implementation code) throws IOException {
     Explorations explorations =
         new Explorations(Plan.choose(options("out", 1), new Systems(Map.of("door", code)), List.of()));
-    Optional<GraphDigest> digest = ModelCheck.run(door.directory(), door.small(), any -> {}).digest();
-    explorations.explore(door.small(), digest, checks, true, any -> {});
+    Optional<GraphDigest> digest = ModelCheck.run(door.directory(), door.small(), _ -> {}).digest();
+    explorations.explore(door.small(), digest, checks, true, _ -> {});
     return explorations.wasReused(door.small());
   }
 

@@ -79,7 +79,7 @@ class ChangeTest extends DoorVerification {
   }
 
   private ModelCheck.Result checkLarger() {
-    return ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {});
+    return ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), _ -> {});
   }
 
   /** Adds the extra guard of the {@link #STRICT} implementation to the spec. */

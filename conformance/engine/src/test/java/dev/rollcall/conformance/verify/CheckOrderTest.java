@@ -57,7 +57,7 @@ class CheckOrderTest extends DoorVerification {
 
   private void pin(String model) throws IOException {
     Pins.write(door.directory(),
-        ModelCheck.run(door.directory(), door.manifest().model(model).orElseThrow(), any -> {}));
+        ModelCheck.run(door.directory(), door.manifest().model(model).orElseThrow(), _ -> {}));
   }
 
   private Verification failingFast(Door.Flaw... flaws) {

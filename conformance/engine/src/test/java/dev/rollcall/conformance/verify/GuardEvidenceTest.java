@@ -37,7 +37,7 @@ class GuardEvidenceTest extends DoorVerification {
   private Verification verification(Implementation code) {
     return new Verification(options("out", 1, true, false), new Systems(Map.of("door", code)),
         (stage, jobs) -> Progress.NONE, problem -> {})
-        .advising(new Verification.Advice("ACCEPT", (system, action) -> action, any -> unmatched, List.of("door")));
+        .advising(new Verification.Advice("ACCEPT", (system, action) -> action, _ -> unmatched, List.of("door")));
   }
 
   /** The witness takes Acquire(c = c1), and ends with Release(c = c1). */

@@ -128,8 +128,8 @@ class ModifiedInputsTest extends DoorVerification {
       return Optional.empty();
     });
 
-    assertOnlyProblem(verification(any -> {}).simulating(stage).run(), "the journal is rejected");
-    assertOnlyProblem(verification(any -> {}).simulating(stage).run(), "the journal is rejected");
+    assertOnlyProblem(verification(_ -> {}).simulating(stage).run(), "the journal is rejected");
+    assertOnlyProblem(verification(_ -> {}).simulating(stage).run(), "the journal is rejected");
   }
 
   @ParameterizedTest
@@ -159,7 +159,7 @@ class ModifiedInputsTest extends DoorVerification {
   @ParameterizedTest
   @ValueSource(strings = {"latest.itf.json", "../traces/latest.itf.json"})
   void a_saved_trace_that_no_check_reads_is_no_input(String name) throws Exception {
-    Verdict verdict = verification(any -> {}).simulating(members(() -> {
+    Verdict verdict = verification(_ -> {}).simulating(members(() -> {
       save(door.file(name), read(door.file("../traces/EachWasInside.itf.json")));
       return Optional.empty();
     })).run();

@@ -36,7 +36,7 @@ class SpecEditTest extends DoorVerification {
             {"Acquire.limit": ["Acquire(c = c1)", "Release(c = c1)", "Acquire(c = c1)", "Release(c = c1)",
               "Acquire(c = c1)"]}""");
     Pins.write(door.directory(),
-        ModelCheck.run(door.directory(), door.manifest().model("Empty").orElseThrow(), any -> {}));
+        ModelCheck.run(door.directory(), door.manifest().model("Empty").orElseThrow(), _ -> {}));
     Definitions.write(door.directory());
   }
 
@@ -182,7 +182,7 @@ class SpecEditTest extends DoorVerification {
     assertThat(verdict.messages()).singleElement().asString()
         .contains("Empty: this run did not see the edit of IsInside").endsWith("run rollcall verify --quick door");
 
-    Pins.write(door.directory(), ModelCheck.run(door.directory(), door.small(), any -> {}));
+    Pins.write(door.directory(), ModelCheck.run(door.directory(), door.small(), _ -> {}));
     assertThat(verifyOnly("door").messages()).as("with a model that was pinned after the edit").isEmpty();
 
     door.replacing("Empty.cfg", "CONSTRAINT IsEmpty", "CHECK_DEADLOCK FALSE");

@@ -21,7 +21,7 @@ class StalePinsTest extends DoorVerification {
   }
 
   private ModelCheck.Result check() {
-    return ModelCheck.run(door.directory(), door.small(), any -> {});
+    return ModelCheck.run(door.directory(), door.small(), _ -> {});
   }
 
   @Test

@@ -131,8 +131,8 @@ final class Changes {
     after.actors().forEach((actor, node) -> {
       NodeId from = before.actors().get(actor);
       if (!node.equals(from)) {
-        moved.computeIfAbsent(node, any -> new TreeMap<>()).computeIfAbsent(
-            from == null ? "" : ", moved from " + from, any -> new ArrayList<>()).add(actor);
+        moved.computeIfAbsent(node, _ -> new TreeMap<>()).computeIfAbsent(
+            from == null ? "" : ", moved from " + from, _ -> new ArrayList<>()).add(actor);
       }
     });
     moved.forEach((node, groups) -> groups.forEach(
@@ -147,7 +147,7 @@ final class Changes {
   /** Records a node's change if it happened. The timeline combines nodes with the same change into one sentence. */
   private void addIf(boolean happened, Scene.Lane member, String singular, String plural) {
     if (happened) {
-      nodeChanges.computeIfAbsent(plural, any -> new NodeChange(singular, new ArrayList<>()))
+      nodeChanges.computeIfAbsent(plural, _ -> new NodeChange(singular, new ArrayList<>()))
           .nodes().add(member.node());
     }
   }

@@ -49,7 +49,7 @@ public final class CloseChecker {
     first = first == null ? call : first;
     isExcused |= !leaves || !lease.isUnbroken();
     application.ifPresent(Application::askedToClose);
-    application.filter(any -> leaves).ifPresent(Application::leavesOnClose);
+    application.filter(_ -> leaves).ifPresent(Application::leavesOnClose);
     close.run();
     if (!isTask) {
       requireLeft("close() returns");

@@ -35,7 +35,7 @@ final class FenceSampler {
    * worker of an actor has its own fence, but all work of one term shares one.
    */
   Optional<Event> started(Source source, Name name, Fence fence) {
-    return writers.computeIfAbsent(name, any -> new Writer()).succeed(fence, !name.isElection())
+    return writers.computeIfAbsent(name, _ -> new Writer()).succeed(fence, !name.isElection())
         .map(tried -> new Event.FencesTried(source, name, fence.token(), tried.isStale, tried.formerWrites));
   }
 

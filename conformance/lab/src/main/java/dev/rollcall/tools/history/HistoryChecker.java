@@ -419,11 +419,11 @@ public final class HistoryChecker {
   }
 
   ListenerChecker listener(Source source) {
-    return listeners.computeIfAbsent(source, any -> new ListenerChecker(this, source));
+    return listeners.computeIfAbsent(source, _ -> new ListenerChecker(this, source));
   }
 
   Member member(Source source) {
-    return members.computeIfAbsent(source, any -> new Member());
+    return members.computeIfAbsent(source, _ -> new Member());
   }
 
   boolean isActive(NodeId node) {

@@ -164,7 +164,7 @@ public final class LockHistory {
       this.application = application;
       this.name = name;
       this.onlyTries = onlyTries;
-      this.termBefore = terms.computeIfAbsent(name, any -> new TreeSet<>(Set.of(0L))).last();
+      this.termBefore = terms.computeIfAbsent(name, _ -> new TreeSet<>(Set.of(0L))).last();
     }
 
     /**

@@ -61,7 +61,7 @@ public final class MembershipRequests {
   public CompletableFuture<Void> leave(Supplier<CompletableFuture<Void>> call) {
     int joinsBefore = joins.get();
     return record("leave()", call, CancellationException.class::isInstance,
-        (none, before, after) -> new Event.LeaveSucceeded(source, joins.get() > joinsBefore, before, after));
+        (_, before, after) -> new Event.LeaveSucceeded(source, joins.get() > joinsBefore, before, after));
   }
 
   /** Allows a pending join to succeed in the view that the node has not left. */
@@ -71,7 +71,7 @@ public final class MembershipRequests {
 
   public CompletableFuture<Void> resign(Supplier<CompletableFuture<Void>> call) {
     return record("resign()", call, CancellationException.class::isInstance,
-        (none, before, after) -> new Event.ResignSucceeded(source, before, after));
+        (_, before, after) -> new Event.ResignSucceeded(source, before, after));
   }
 
   private interface Success<T> {

@@ -35,7 +35,7 @@ public final class OwnershipClaims {
    */
   public Optional<String> add(String subject, long term, Object claimant, long from, long to) {
     Claim claim = new Claim(term, claimant, from, to);
-    NavigableMap<Long, Claim> terms = firstOfTerm.computeIfAbsent(subject, any -> new TreeMap<>());
+    NavigableMap<Long, Claim> terms = firstOfTerm.computeIfAbsent(subject, _ -> new TreeMap<>());
     List<Claim> rivals = new ArrayList<>(terms.tailMap(term).values());
     rivals.add(latest.getOrDefault(subject, claim));
     latest.put(subject, claim);

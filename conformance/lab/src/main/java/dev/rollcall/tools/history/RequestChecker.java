@@ -260,13 +260,13 @@ final class RequestChecker {
           () -> "all requests for " + actor + " were refused, but it is " + Event.describe(stored));
       return;
     }
-    Request last = effective.get(effective.size() - 1);
+    Request last = effective.getLast();
     if (!last.is(Outcome.GRANTED) || !effective.stream().allMatch(other -> other == last || precedes(other, last))) {
       return;
     }
     Source source = last.call.source();
     Member member = history.member(source);
-    boolean mustStay = last.is(Method.ACTIVATE) && last == requests.get(requests.size() - 1)
+    boolean mustStay = last.is(Method.ACTIVATE) && last == requests.getLast()
         && member.hasLeaseSince(last.calledAt) && member.isActive() && member.askedToLeaveAt < last.calledAt
         && failedAt.getOrDefault(actor, 0) < last.calledAt && !last.meetsHungStart && !member.isOverlapGranted;
     findings.require(mustStay ? history.runs(source, actor) > 0 : stored.isVacant() == last.is(Method.DEACTIVATE),

@@ -44,7 +44,7 @@ final class StoreReader {
       current = new Decoded(contents, new ConcurrentHashMap<>());
       decoded = current;
     }
-    return current.placements.computeIfAbsent(name, any -> name.read(contents, keys));
+    return current.placements.computeIfAbsent(name, _ -> name.read(contents, keys));
   }
 
   /** Returns empty if a value is damaged. */

@@ -346,7 +346,7 @@ public final class MembersStage implements SimulationStage {
       }));
     });
     Optional<Map.Entry<Run, String>> rejected =
-        SimulationRuns.inParallel(options.threads(), jobs, any -> {}).stream().flatMap(Optional::stream).findFirst();
+        SimulationRuns.inParallel(options.threads(), jobs, _ -> {}).stream().flatMap(Optional::stream).findFirst();
     return rejected.isEmpty() ? Optional.empty()
         : Optional.of(report(rejected.get().getKey(), REJECTED, rejected.get().getValue().strip(), options));
   }

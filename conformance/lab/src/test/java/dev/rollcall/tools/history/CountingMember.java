@@ -154,7 +154,7 @@ final class CountingMember {
       }
       case BUSY_LOCK, QUIET_LOCK ->
           Optional.ofNullable(locks.get(role)).filter(ClusterLock.Held::isHeld).map(ClusterLock.Held::fence);
-      default -> Optional.ofNullable(workers.get(role)).filter(any -> member.actors().runs(ActorId.of(role)));
+      default -> Optional.ofNullable(workers.get(role)).filter(_ -> member.actors().runs(ActorId.of(role)));
     };
   }
 

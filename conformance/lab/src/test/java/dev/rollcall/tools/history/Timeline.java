@@ -123,7 +123,7 @@ final class Timeline {
     Set<String> contested = new HashSet<>();
     all(Kind.CLAIMED).sorted(Comparator.comparingLong(Entry::to))
         .forEach(claim -> claims.add(claim.word(0), Long.parseLong(claim.word(1)), claim.process, claim.from, claim.to)
-            .filter(any -> contested.add(claim.word(0)))
+            .filter(_ -> contested.add(claim.word(0)))
             .ifPresent(why -> found.add(new Violation(claim.word(0), Check.CLAIMS, why))));
     FencedWrites writes = new FencedWrites();
     Map<String, Long> counters = new HashMap<>();

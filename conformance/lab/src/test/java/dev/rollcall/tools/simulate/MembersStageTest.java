@@ -197,7 +197,7 @@ class MembersStageTest {
 
   @Test
   void a_primary_that_ignores_its_lease_is_reported_with_a_schedule_that_repeats_the_failure() throws IOException {
-    MemberBuild faulty = Builds.answering("isPrimary", real -> none -> real.state().get().believesPrimary());
+    MemberBuild faulty = Builds.answering("isPrimary", real -> _ -> real.state().get().believesPrimary());
 
     SimulationStage.Result result = run(faulty, "FormerPrimaryLearnsOfSuccessor");
 
@@ -213,7 +213,7 @@ class MembersStageTest {
 
   @Test
   void the_share_of_membership_has_the_schedules_with_a_journal_and_finds_a_split_brain() throws IOException {
-    MemberBuild faulty = Builds.answering("isPrimary", real -> none -> real.state().get().believesPrimary());
+    MemberBuild faulty = Builds.answering("isPrimary", real -> _ -> real.state().get().believesPrimary());
     Trace trace = ItfReader.readAll(TRACES.resolve("FormerPrimaryLearnsOfSuccessor.itf.json"));
 
     SimulationStage.Result result =
@@ -236,7 +236,7 @@ class MembersStageTest {
   @Tag("slow")
   void a_failed_script_fails_the_stage_and_each_other_named_scenario_has_its_message() throws IOException {
     // A false success would violate a guarantee. Only a script notices that this future never completes.
-    MemberBuild neverResigns = Builds.answering("resign", real -> none -> new CompletableFuture<>());
+    MemberBuild neverResigns = Builds.answering("resign", real -> _ -> new CompletableFuture<>());
 
     SimulationStage.Result result =
         new MembersStage(neverResigns).shareOf(Set.of("membership")).run(options(), List.of(), jobs -> Progress.NONE);
@@ -270,7 +270,7 @@ class MembersStageTest {
 
   @Test
   void a_view_that_omits_the_member_itself_is_inconsistent() throws IOException {
-    MemberBuild faulty = Builds.answering("view", real -> none -> {
+    MemberBuild faulty = Builds.answering("view", real -> _ -> {
       MembershipView view = real.api().view();
       TreeSet<NodeId> others = new TreeSet<>(view.members());
       others.remove(real.api().node());
@@ -283,7 +283,7 @@ class MembersStageTest {
   @Test
   void a_node_outside_the_cluster_that_names_a_primary_is_reported() {
     MemberBuild remembers =
-        Builds.answering("primary", real -> none -> Optional.of(new PrimaryInfo(NodeId.of("n1"), 1, 1, Instant.EPOCH)));
+        Builds.answering("primary", real -> _ -> Optional.of(new PrimaryInfo(NodeId.of("n1"), 1, 1, Instant.EPOCH)));
     Schedule leave = LastingFaults.all().get("a lasting 1:1 split with 1 vote and a leave of n2");
 
     assertThat(new Simulation(leave, remembers, false).run().broken()).containsExactly("DepartedNodeNamesNoPrimary");

@@ -44,7 +44,7 @@ final class ProcessFaults {
 
   private void injectOne() {
     int processes = cluster.running().size();
-    Predicate<StressMember> isSpare = any -> processes >= shape.majority();
+    Predicate<StressMember> isSpare = _ -> processes >= shape.majority();
     Predicate<StressMember> isActive = process -> process.api().state() == NodeState.ACTIVE;
     switch (chaos.nextInt(13)) {
       case 0 ->
@@ -56,12 +56,12 @@ final class ProcessFaults {
         process.leave();
         process.join();
       });
-      case 4 -> forAWhile(Trouble.CUT, any -> true, process -> process.link().cut(), StressMember::reconnect);
+      case 4 -> forAWhile(Trouble.CUT, _ -> true, process -> process.link().cut(), StressMember::reconnect);
       case 5 -> forAWhile(Trouble.VANISHED, isSpare, StressMember::vanish, StressMember::close);
-      case 6, 7 -> forAWhile(Trouble.PAUSED, any -> true, StressMember::pause, StressMember::resume);
-      case 8 -> forAWhile(Trouble.SUSPENDED, any -> true, process -> process.clock().run(0, 1), StressMember::drift);
+      case 6, 7 -> forAWhile(Trouble.PAUSED, _ -> true, StressMember::pause, StressMember::resume);
+      case 8 -> forAWhile(Trouble.SUSPENDED, _ -> true, process -> process.clock().run(0, 1), StressMember::drift);
       case 9, 10 -> victim(Trouble.RESIGNED, process -> process.api().isPrimary()).ifPresent(StressMember::resign);
-      default -> victim(Trouble.CLOCKS_DRIFTED, any -> true).ifPresent(StressMember::drift);
+      default -> victim(Trouble.CLOCKS_DRIFTED, _ -> true).ifPresent(StressMember::drift);
     }
   }
 

@@ -30,7 +30,7 @@ final class RecentEvents {
     if (isFrozen) {
       return;
     }
-    Deque<Line> lines = byNode.computeIfAbsent(node, any -> new ArrayDeque<>());
+    Deque<Line> lines = byNode.computeIfAbsent(node, _ -> new ArrayDeque<>());
     lines.add(new Line(System.nanoTime() - beganNanos, event));
     if (lines.size() > MAX_PER_NODE) {
       lines.remove();

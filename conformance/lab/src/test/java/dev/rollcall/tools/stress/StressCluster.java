@@ -147,7 +147,7 @@ final class StressCluster implements AutoCloseable {
         chaos.sleepUpTo(maxPause);
       }
     }, "stress-" + name);
-    thread.setUncaughtExceptionHandler((any, thrown) -> violated(Guarantee.FUTURES_TELL_THE_TRUTH,
+    thread.setUncaughtExceptionHandler((_, thrown) -> violated(Guarantee.FUTURES_TELL_THE_TRUTH,
         name + " got " + thrown + " at " + List.of(thrown.getStackTrace())));
     loops.add(thread);
     thread.start();

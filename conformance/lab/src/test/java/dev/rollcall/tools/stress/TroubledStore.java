@@ -188,7 +188,7 @@ final class TroubledStore implements Store {
         return watch;
       }
       CompletableFuture<Void> bad = new CompletableFuture<>();
-      bad.whenComplete((nothing, failure) -> watch.cancel(false));
+      bad.whenComplete((_, failure) -> watch.cancel(false));
       if (chaos.nextBoolean()) {
         chaos.count(Trouble.WATCH_LOST);
       } else {

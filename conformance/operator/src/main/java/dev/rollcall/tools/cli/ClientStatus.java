@@ -62,7 +62,7 @@ final class ClientStatus {
   private List<String> withoutAnswer(List<String> coordinators) {
     String where = String.join(", ", coordinators);
     // The report omits the connections to coordinators that are given by host name, so those may well answer.
-    if (!addresses(any -> true).containsAll(coordinators)) {
+    if (!addresses(_ -> true).containsAll(coordinators)) {
       return List.of("The client reaches no database through the coordinators at " + where + ".",
           "Check that the servers are running, and that the cluster file and the client's version match theirs.");
     }

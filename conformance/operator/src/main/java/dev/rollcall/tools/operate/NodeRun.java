@@ -142,7 +142,7 @@ final class NodeRun {
   /** Leaves the cluster, or returns why the node has not left. Neither an eviction nor a first signal ends the wait. */
   private Optional<String> leave(boolean wasSignalled) {
     CompletableFuture<Optional<String>> outcome =
-        member.leave().handle((nothing, failure) -> Optional.ofNullable(failure).map(e -> "leaving failed: " + e));
+        member.leave().handle((_, failure) -> Optional.ofNullable(failure).map(e -> "leaving failed: " + e));
     outcome.thenRun(() -> shutdown.add(Reason.LEAVE_ENDED));
     long end = System.nanoTime() + leaveTimeout.toNanos();
     int signals = wasSignalled ? 1 : 0;

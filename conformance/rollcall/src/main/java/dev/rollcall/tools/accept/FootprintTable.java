@@ -83,8 +83,8 @@ final class FootprintTable {
   }
 
   private Set<String> keys(String action, Access access) {
-    return byAction.computeIfAbsent(action, any -> new EnumMap<>(Access.class))
-        .computeIfAbsent(access, any -> new TreeSet<>());
+    return byAction.computeIfAbsent(action, _ -> new EnumMap<>(Access.class))
+        .computeIfAbsent(access, _ -> new TreeSet<>());
   }
 
   private String rows(String action) {

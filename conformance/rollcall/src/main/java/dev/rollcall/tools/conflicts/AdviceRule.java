@@ -68,7 +68,7 @@ public final class AdviceRule {
   }
 
   private void check(KeyRange range) {
-    adviceIn(range).filter(any -> isInAction()).ifPresent(read -> report("keys under " + Keys.describe(read.begin())));
+    adviceIn(range).filter(_ -> isInAction()).ifPresent(read -> report("keys under " + Keys.describe(read.begin())));
   }
 
   private Optional<KeyRange> adviceIn(KeyRange range) {

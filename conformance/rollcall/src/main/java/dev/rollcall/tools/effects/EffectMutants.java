@@ -39,7 +39,7 @@ final class EffectMutants {
 
   /** Returns the mutants of an action, given the store diff of one of its steps. */
   List<StoreEffects.Mutant> of(String action, List<Entry> entries) {
-    Mutant[] known = byAction.computeIfAbsent(action, any -> new Mutant[2 * KINDS * CHANGES]);
+    Mutant[] known = byAction.computeIfAbsent(action, _ -> new Mutant[2 * KINDS * CHANGES]);
     List<StoreEffects.Mutant> mutants = new ArrayList<>(entries.size());
     int previous = -1;
     for (Entry entry : entries) {

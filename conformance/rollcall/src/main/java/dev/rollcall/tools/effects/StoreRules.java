@@ -96,7 +96,7 @@ final class StoreRules {
       require(registry.state(key.node()).isAlive() == registry.heartbeat(key.node()).isPresent(), entry,
           "a node must have a heartbeat exactly while it is alive");
       require(
-          entry.change() != EntryChange.INSERT || registry.format() > 0 && isWritten(Kinds.INCARNATION, any -> true),
+          entry.change() != EntryChange.INSERT || registry.format() > 0 && isWritten(Kinds.INCARNATION, _ -> true),
           entry, "a joining node must write the format and take a new incarnation");
     } else if (entry.kind() == Kinds.HEARTBEAT) {
       require(cluster.stored().getRange(cluster.keys().suspicions(key.node())).isEmpty(), entry,
@@ -107,7 +107,7 @@ final class StoreRules {
     } else if (entry.kind() == Kinds.CHANGE) {
       requireKindOfChange(entry);
     } else if (entry.kind() == Kinds.RECEIPT) {
-      require(NEED_RECEIPT.stream().anyMatch(kind -> isWritten(kind, any -> true)), entry,
+      require(NEED_RECEIPT.stream().anyMatch(kind -> isWritten(kind, _ -> true)), entry,
           "only a step that changes a record, the primary or a suspicion needs a receipt. If the action may safely run "
               + "twice, return true from its isRepeatable(); otherwise add its key to StoreRules.NEED_RECEIPT");
     } else if (entry.kind() == Kinds.ARRIVAL) {
@@ -147,7 +147,7 @@ final class StoreRules {
    * exempt, because their stored heartbeats serve as receipts.
    */
   private void requireReceipt(Entry entry) {
-    require(isWritten(Kinds.RECEIPT, any -> true) || action.equals("SendHeartbeat") || action.equals("FindSilent"),
+    require(isWritten(Kinds.RECEIPT, _ -> true) || action.equals("SendHeartbeat") || action.equals("FindSilent"),
         entry,
         "it must leave a receipt, or an unknown outcome cannot be settled. Return false from its isRepeatable()");
   }
@@ -158,7 +158,7 @@ final class StoreRules {
       require(placements(key).vacatedBefore(Long.MAX_VALUE, Integer.MAX_VALUE).containsValue(key.actor()), entry,
           "a vacant actor must be listed as vacated, or it is never forgotten");
       require(!entry.isOfElections()
-          || isWritten(Kinds.VACANCIES, any -> true) && isWritten(Kinds.GROUP_VACANCIES, any -> true), entry,
+          || isWritten(Kinds.VACANCIES, _ -> true) && isWritten(Kinds.GROUP_VACANCIES, _ -> true), entry,
           "the counters of vacancies must change, or the watches of observers do not fire");
     }
     for (Entry arrival : entries) {

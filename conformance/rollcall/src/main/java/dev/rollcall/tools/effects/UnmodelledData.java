@@ -32,7 +32,7 @@ public final class UnmodelledData {
 
   /** @param modelled the highest layer that the model writes to */
   public static MemorySnapshot of(Keys cluster, Layer modelled) {
-    return CACHE.computeIfAbsent(List.of(cluster.journal(), modelled), any -> create(cluster, modelled));
+    return CACHE.computeIfAbsent(List.of(cluster.journal(), modelled), _ -> create(cluster, modelled));
   }
 
   private static MemorySnapshot create(Keys cluster, Layer modelled) {

@@ -130,7 +130,7 @@ public final class ClusterFootprints implements Footprints {
     Object state = localState.apply(process);
     if (!state.equals(latest[process])) {
       latest[process] = state;
-      latestNumbers[process] = locals.computeIfAbsent(state, any -> ++numbered);
+      latestNumbers[process] = locals.computeIfAbsent(state, _ -> ++numbered);
       if (locals.size() > MAX_LOCAL_STATES) {
         locals.remove(locals.keySet().iterator().next());
       }

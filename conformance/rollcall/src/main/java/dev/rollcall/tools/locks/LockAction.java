@@ -18,19 +18,19 @@ record LockAction(String name, Call call, List<Effect> effects, Function<Effect,
   static final List<LockAction> ALL = List.of(
       of("Request", LockMachine::request),
       of("Try", LockMachine::tryOnce),
-      of("Ask", (machine, none) -> machine.ask()),
-      of("Busy", (machine, none) -> machine.busy(), Effect.BUSY),
-      of("Unavailable", (machine, none) -> machine.unavailable(), Effect.UNAVAILABLE),
-      of("Grant", (machine, none) -> machine.grant(), Effect.GRANTED, Effect.BUSY),
+      of("Ask", (machine, _) -> machine.ask()),
+      of("Busy", (machine, _) -> machine.busy(), Effect.BUSY),
+      of("Unavailable", (machine, _) -> machine.unavailable(), Effect.UNAVAILABLE),
+      of("Grant", (machine, _) -> machine.grant(), Effect.GRANTED, Effect.BUSY),
       of("Withdraw", LockMachine::withdraw, Effect.WITHDRAWN),
       of("Close", LockMachine::close, Effect.CLOSED),
-      of("Lose", (machine, none) -> {
+      of("Lose", (machine, _) -> {
         // Call twice, because the runtime repeats lose() until the holder closes the lock.
         machine.lose();
         machine.lose();
         return true;
       }, Effect.LOST),
-      of("Stop", (machine, none) -> {
+      of("Stop", (machine, _) -> {
         machine.stop();
         return true;
       }, Effect.STOPPED));

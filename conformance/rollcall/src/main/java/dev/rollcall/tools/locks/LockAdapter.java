@@ -69,7 +69,7 @@ final class LockAdapter extends SpecAdapter {
     this.threads = threads.stream().map(Value::of).toList();
     this.run = new LockRun(this.threads);
     Map<String, LockAction> actions = new LinkedHashMap<>();
-    ENVIRONMENT.forEach(name -> actions.put(name, LockAction.of(name, (machine, none) -> true)));
+    ENVIRONMENT.forEach(name -> actions.put(name, LockAction.of(name, (machine, _) -> true)));
     Stream.concat(LockAction.ALL.stream(), mutated.stream()).forEach(action -> actions.put(action.name(), action));
     actions.forEach((name, used) -> {
       if (ENVIRONMENT.contains(name)) {

@@ -24,11 +24,11 @@ public final class LockImplementation {
       new LockGuard("Try", "holder", (machine, t) -> machine.holder().filter(other -> !other.equals(t)).isPresent()
           && !machine.queue().contains(t)),
       new LockGuard("Try", "waiting", (machine, t) -> machine.holder().isEmpty() && machine.queue().contains(t)),
-      new LockGuard("Ask", "trying", (machine, none) -> machine.trying().isEmpty()),
-      new LockGuard("Busy", "unasked", (machine, none) -> machine.asked().isEmpty()),
-      new LockGuard("Unavailable", "trying", (machine, none) -> machine.trying().isEmpty()),
-      new LockGuard("Grant", "holder", (machine, none) -> machine.holder().isPresent() && !machine.queue().isEmpty()),
-      new LockGuard("Grant", "queue", (machine, none) -> machine.holder().isEmpty() && machine.queue().isEmpty()),
+      new LockGuard("Ask", "trying", (machine, _) -> machine.trying().isEmpty()),
+      new LockGuard("Busy", "unasked", (machine, _) -> machine.asked().isEmpty()),
+      new LockGuard("Unavailable", "trying", (machine, _) -> machine.trying().isEmpty()),
+      new LockGuard("Grant", "holder", (machine, _) -> machine.holder().isPresent() && !machine.queue().isEmpty()),
+      new LockGuard("Grant", "queue", (machine, _) -> machine.holder().isEmpty() && machine.queue().isEmpty()),
       new LockGuard("Withdraw", "waiting", (machine, t) -> !machine.queue().contains(t)),
       new LockGuard("Close", "holder", (machine, t) -> !machine.holder().equals(Optional.of(t))));
 

@@ -74,11 +74,11 @@ public abstract class SpecAdapter implements ClosedSystem {
   private record BoundStep(String action, BooleanSupplier isPossible, Supplier<StepResult> take) {}
 
   protected final <T> void action(String name, Parameter<T> parameter, Function<T, StepResult> take) {
-    action(name, parameter, NONE, (value, none) -> true, (value, none) -> take.apply(value));
+    action(name, parameter, NONE, (value, _) -> true, (value, _) -> take.apply(value));
   }
 
   protected final void action(String name, Supplier<StepResult> take) {
-    action(name, NONE, none -> take.get());
+    action(name, NONE, _ -> take.get());
   }
 
   /**
@@ -88,7 +88,7 @@ public abstract class SpecAdapter implements ClosedSystem {
    */
   protected final <T, U> void action(String name, Parameter<T> first, Parameter<U> second, BiPredicate<T, U> isInModel,
       BiFunction<T, U, StepResult> take) {
-    declare(name, first, second, NONE, false, isInModel, none -> take);
+    declare(name, first, second, NONE, false, isInModel, _ -> take);
   }
 
   /** Declares an action with three parameters that the implementation may refuse. */
@@ -98,18 +98,18 @@ public abstract class SpecAdapter implements ClosedSystem {
   }
 
   protected final void environment(String name, BooleanSupplier isPossible, Supplier<StepResult> take) {
-    environment(name, NONE, none -> isPossible.getAsBoolean(), none -> take.get());
+    environment(name, NONE, _ -> isPossible.getAsBoolean(), _ -> take.get());
   }
 
   protected final <T> void environment(
       String name, Parameter<T> parameter, Predicate<T> isPossible, Function<T, StepResult> take) {
-    environment(name, parameter, NONE, (value, none) -> isPossible.test(value), (value, none) -> take.apply(value));
+    environment(name, parameter, NONE, (value, _) -> isPossible.test(value), (value, _) -> take.apply(value));
   }
 
   /** Declares an action of the environment; {@code isPossible} is its guard in the specification. */
   protected final <T, U> void environment(String name, Parameter<T> first, Parameter<U> second,
       BiPredicate<T, U> isPossible, BiFunction<T, U, StepResult> take) {
-    declare(name, first, second, NONE, true, isPossible, none -> take);
+    declare(name, first, second, NONE, true, isPossible, _ -> take);
   }
 
   private <T, U, V> void declare(String name, Parameter<T> first, Parameter<U> second, Parameter<V> third,

@@ -200,7 +200,7 @@ public final class ExportCommand implements Callable<Integer> {
     List<Path> files;
     try (Progress progress = Workspace.progress("write traces", 1)) {
       suite = traces.suite();
-      TlcRun model = run.apply(any -> {});
+      TlcRun model = run.apply(_ -> {});
       TraceHeader header =
           ModelSteps.notingSkipped(SpecHash.recordedIn(entry.header(result.spec()), model), model, result.spec());
       files = traces.write(suite, suite.walks(), header, directory, CoveringTraces.Enabled.ALWAYS);

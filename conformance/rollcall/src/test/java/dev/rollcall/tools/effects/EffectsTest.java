@@ -48,7 +48,7 @@ class EffectsTest {
 
   private static Exploration explore(String name, MembershipFactory factory) {
     ClosedModel model =
-        READ.computeIfAbsent(name, any -> ModelExploration.read(SPEC, model(name), Set.of()).orElseThrow());
+        READ.computeIfAbsent(name, _ -> ModelExploration.read(SPEC, model(name), Set.of()).orElseThrow());
     return Explorer.run(model, factory, ExploreOptions.ALL.withChecks(Set.of(Check.TRANSITION)),
         List.of(new Variant("any", factory, Set.of(), Set.of())), ClosedExplorer.Options.DEFAULT);
   }

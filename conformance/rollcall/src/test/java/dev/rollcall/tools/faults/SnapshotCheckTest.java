@@ -107,7 +107,7 @@ class SnapshotCheckTest {
       @Override
       public Optional<Transaction> beginSpeculative(Duration timeout) {
         Optional<Transaction> speculative = super.beginSpeculative(timeout);
-        speculative.ifPresent(any -> granted.incrementAndGet());
+        speculative.ifPresent(_ -> granted.incrementAndGet());
         return speculative;
       }
     });

@@ -28,7 +28,7 @@ final class SmallSearch {
 
   static MembershipSystem joined(String name, MembershipFactory factory) {
     ClosedModel model = MODELS.computeIfAbsent(name,
-        any -> ModelExploration.read(SPEC, Manifest.read(SPEC).model(name).orElseThrow(), Set.of()).orElseThrow());
+        _ -> ModelExploration.read(SPEC, Manifest.read(SPEC).model(name).orElseThrow(), Set.of()).orElseThrow());
     MembershipSystem system = (MembershipSystem) factory.start(model.header(), model.first());
     for (String action : List.of("NodeJoin", "NodeJoinComplete")) {
       system.instances().stream().filter(step -> step.action().equals(action))

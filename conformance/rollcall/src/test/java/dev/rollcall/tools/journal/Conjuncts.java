@@ -115,7 +115,7 @@ final class Conjuncts {
   private void add(SemanticNode formula, String definition, String action) {
     Location place = formula.getLocation();
     int number = found.size() + 1;
-    found.computeIfAbsent(place, any -> new Conjunct(number, definition + ": " + text(place), new TreeSet<>(), place,
+    found.computeIfAbsent(place, _ -> new Conjunct(number, definition + ": " + text(place), new TreeSet<>(), place,
         !isOfNextState(formula), droppable(formula, "<<\"dropped\", " + number + ">> \\in cut")))
         .actions().add(action);
   }
@@ -147,7 +147,7 @@ final class Conjuncts {
   /** Returns the source text at the location, joined into one line. */
   private String text(Location at) {
     List<String> lines = new ArrayList<>(lines(at.source()).subList(at.beginLine() - 1, at.endLine()));
-    lines.set(lines.size() - 1, lines.get(lines.size() - 1).substring(0, at.endColumn()));
+    lines.set(lines.size() - 1, lines.getLast().substring(0, at.endColumn()));
     lines.set(0, lines.get(0).substring(at.beginColumn() - 1));
     return String.join(" ", lines).replaceAll("\\s+", " ");
   }

@@ -230,6 +230,6 @@ class SpecConjunctsTest {
   }
 
   private boolean isRejected(TraceValidator validator, List<TraceState> journal) {
-    return rejected.computeIfAbsent(journal, any -> validator.validate(journal.iterator()).rejection().isPresent());
+    return rejected.computeIfAbsent(journal, _ -> validator.validate(journal.iterator()).rejection().isPresent());
   }
 }

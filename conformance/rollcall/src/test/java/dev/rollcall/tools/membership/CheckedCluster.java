@@ -84,7 +84,7 @@ final class CheckedCluster {
 
   /** Returns the current value of a variable of the specification. */
   Value valueOf(String variable) {
-    return states.get(states.size() - 1).vars().get(variable);
+    return states.getLast().vars().get(variable);
   }
 
   Trace trace() {

@@ -31,7 +31,7 @@ final class ClusterChains {
   /** @param pauses whether a process may act on a lease that has expired since it was checked */
   record Constants(int votes, boolean pauses) {
     UnboundedModel model() {
-      return MODELS.computeIfAbsent(this, any -> new UnboundedModel(votes, pauses));
+      return MODELS.computeIfAbsent(this, _ -> new UnboundedModel(votes, pauses));
     }
   }
 

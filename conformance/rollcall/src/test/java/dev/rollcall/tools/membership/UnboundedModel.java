@@ -83,6 +83,6 @@ final class UnboundedModel {
 
   /** Returns the enabled steps. They are cached, because chains begin alike, and shrinking repeats them. */
   List<Transition> stepsFrom(StateHandle state) {
-    return steps.computeIfAbsent(state.fingerprint(), any -> state.steps());
+    return steps.computeIfAbsent(state.fingerprint(), _ -> state.steps());
   }
 }

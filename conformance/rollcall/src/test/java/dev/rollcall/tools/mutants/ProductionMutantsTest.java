@@ -22,7 +22,7 @@ class ProductionMutantsTest {
   @ValueSource(strings = {"membership", "migration"})
   void a_witness_or_a_guard_trace_detects_the_removal_of_each_guard(String system, @TempDir Path out) throws Exception {
     Implementation implementation = Production.systems().of(system);
-    List<TraceSource> traces = new ArrayList<>(CommittedTraces.ofGuards(system, any -> true, out));
+    List<TraceSource> traces = new ArrayList<>(CommittedTraces.ofGuards(system, _ -> true, out));
     traces.addAll(CommittedTraces.sourcesOf(system));
 
     assertThat(CodeMutants.replay(implementation.factory(), traces, 1)).as("without a mutation").isEmpty();

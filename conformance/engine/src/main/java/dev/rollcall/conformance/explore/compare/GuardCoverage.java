@@ -60,7 +60,7 @@ public final class GuardCoverage {
    * @param labels for each such state, the spec's steps that correspond to the request, whether enabled or not
    */
   public void branched(String action, Map<StateHandle, List<ActionLabel>> labels) {
-    Map<String, Boolean> known = isTried.computeIfAbsent(action, any -> new HashMap<>());
+    Map<String, Boolean> known = isTried.computeIfAbsent(action, _ -> new HashMap<>());
     Set<String> untried = new HashSet<>();
     labels.forEach((state, steps) -> untried
         .addAll(branchConditions.computeIfAbsent(steps, unseen -> state.branchConditions(steps).keySet())));
@@ -90,7 +90,7 @@ public final class GuardCoverage {
 
   public void add(GuardCoverage other) {
     other.isTried.forEach((action, guards) -> guards.forEach((guard, tried) -> isTried
-        .computeIfAbsent(action, any -> new HashMap<>()).merge(guard, tried, Boolean::logicalOr)));
+        .computeIfAbsent(action, _ -> new HashMap<>()).merge(guard, tried, Boolean::logicalOr)));
   }
 
   public List<String> untried() {

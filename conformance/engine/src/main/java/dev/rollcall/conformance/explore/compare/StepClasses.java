@@ -281,7 +281,7 @@ public final class StepClasses {
   }
 
   private Step step(ActionInstance instance) {
-    return steps.computeIfAbsent(instance.step(), any -> new Step(instance));
+    return steps.computeIfAbsent(instance.step(), _ -> new Step(instance));
   }
 
   /** Returns empty if an execution throws. The ordinary check then reports the exception. */

@@ -49,7 +49,7 @@ public final class Frontier {
    * choices get different ids.
    */
   int numberOf(ActionLabel label) {
-    int number = numbers.computeIfAbsent(label, any -> nextNumber.getAndIncrement());
+    int number = numbers.computeIfAbsent(label, _ -> nextNumber.getAndIncrement());
     labels.put(number, label);
     return number;
   }

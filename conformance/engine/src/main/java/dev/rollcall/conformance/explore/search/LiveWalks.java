@@ -199,7 +199,7 @@ public final class LiveWalks {
     if (!triesRefusals) {
       return Optional.empty();
     }
-    List<ActionInstance> all = disabled.computeIfAbsent(at.fingerprint(), any -> disabled(at, system));
+    List<ActionInstance> all = disabled.computeIfAbsent(at.fingerprint(), _ -> disabled(at, system));
     return pass.tryDisabled(all, step -> check.refuse(step, system.fingerprint(), at.values(), new RefusalCounts())
         .map(mismatch -> Diverged.trying(step, path.getLast(), noted(mismatch, pass))));
   }

@@ -234,6 +234,6 @@ public final class Subsets {
 
   private Set<FuncDecl<?>> symbolsIn(BoolExpr formula) {
     return symbolsIn.computeIfAbsent(formula,
-        any -> Connectives.applications(List.of(formula)).stream().map(Expr::getFuncDecl).collect(Collectors.toSet()));
+        _ -> Connectives.applications(List.of(formula)).stream().map(Expr::getFuncDecl).collect(Collectors.toSet()));
   }
 }

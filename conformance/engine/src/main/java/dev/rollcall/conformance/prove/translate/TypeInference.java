@@ -84,7 +84,7 @@ final class TypeInference {
     for (Symbol variable : variables.stream().filter(this::mayGrow).toList()) {
       for (Step step : steps) {
         Term value = step.values().get(variable);
-        types.compute(variable, (any, type) -> declared.containsKey(variable)
+        types.compute(variable, (_, type) -> declared.containsKey(variable)
             ? hasFiniteSets(value) ? type : type.withFiniteSets(false) : widened(variable, type, value, areInitial));
       }
     }

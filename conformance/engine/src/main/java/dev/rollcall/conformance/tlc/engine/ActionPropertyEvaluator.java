@@ -71,7 +71,7 @@ final class ActionPropertyEvaluator implements ActionProperties {
   }
 
   private Input input(Value value) {
-    return converted.computeIfAbsent(value, any -> new Input(converted.size(), ValueConverter.build(value)));
+    return converted.computeIfAbsent(value, _ -> new Input(converted.size(), ValueConverter.build(value)));
   }
 
   private final class Property {

@@ -57,7 +57,7 @@ final class ChoiceSearch {
   synchronized List<Action> uses(ActionLabel step) {
     if (usesByStep.isEmpty()) {
       actions.in(from).forEach(use -> usesByStep
-          .computeIfAbsent(List.of(use.label().action(), use.label().params()), any -> new ArrayList<>())
+          .computeIfAbsent(List.of(use.label().action(), use.label().params()), _ -> new ArrayList<>())
           .add(use.action()));
     }
     return usesByStep.getOrDefault(List.of(step.action(), step.params()), List.of());
@@ -78,7 +78,7 @@ final class ChoiceSearch {
     boolean isOffer = to == TLCState.Empty;
     List<Map<String, Value>> ways = List.of();
     try {
-      Scoped inner = unwrapped.computeIfAbsent(at, any -> actions.offered().reader().unwrapped(at, from));
+      Scoped inner = unwrapped.computeIfAbsent(at, _ -> actions.offered().reader().unwrapped(at, from));
       Predicate<SemanticNode> holds =
           formula -> ((BoolValue) tool.eval(formula, inner.names(), from, to, EvalControl.Clear)).val;
       BiFunction<SemanticNode, Map<String, Value>, Stream<Map<String, Value>>> part =
@@ -102,7 +102,7 @@ final class ChoiceSearch {
               .putIfAbsent(name.getName().toString(), ValueConverter.convert((IValue) names.lookup(name))));
           return choices(new Scoped(args[0], names), more, to, depth + 1);
         });
-        default -> Stream.of(known).filter(any -> isOffer || holds.test(inner.formula()));
+        default -> Stream.of(known).filter(_ -> isOffer || holds.test(inner.formula()));
       }).toList();
     } catch (RuntimeException e) {
       // Treat an evaluation error as "no bindings". Such errors are expected if the formula follows a false guard,
@@ -113,7 +113,7 @@ final class ChoiceSearch {
 
   /** Returns, in TLC's order, at least those bindings of a quantifier that lead to the next state. */
   private List<Context> candidates(Scoped quantifier, TLCState to) {
-    Optional<Bindings> bindings = quantifiers.computeIfAbsent(quantifier, any -> {
+    Optional<Bindings> bindings = quantifiers.computeIfAbsent(quantifier, _ -> {
       try {
         return Optional.of(new Bindings(quantifier));
       } catch (RuntimeException e) {

@@ -52,7 +52,7 @@ final class MeaningReader {
     Stream.<SymbolNode>concat(Stream.of(root.getConstantDecls()), Stream.of(root.getOpDefs()))
         .forEach(symbol -> meaning.definitions().put(symbol.getName().toString(), hash(symbol, Detail.WITHOUT_TUPLES)));
     Stream.of(root.getOpDefs()).forEach(each -> addFairness(each.getBody(),
-        meaning.fairness().computeIfAbsent(each.getName().toString(), any -> new TreeMap<>())));
+        meaning.fairness().computeIfAbsent(each.getName().toString(), _ -> new TreeMap<>())));
     Stream.of(tool.getAssumptions())
         .forEach(each -> meaning.assumptions()
             .merge("ASSUME " + source.of(each), hash(each, Detail.WITHOUT_TUPLES), String::concat));

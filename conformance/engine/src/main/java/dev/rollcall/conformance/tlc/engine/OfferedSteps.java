@@ -267,7 +267,7 @@ final class OfferedSteps {
   }
 
   private String cachedText(SemanticNode guard) {
-    return texts.computeIfAbsent(guard.getLocation(), any -> text(guard));
+    return texts.computeIfAbsent(guard.getLocation(), _ -> text(guard));
   }
 
   private String text(SemanticNode guard) {

@@ -41,7 +41,7 @@ final class Route {
     for (String step : steps) {
       Map<Long, TLCState> next = new HashMap<>();
       reached.forEach((fingerprint, state) -> {
-        exits.computeIfAbsent(fingerprint, any -> new HashSet<>()).add(step);
+        exits.computeIfAbsent(fingerprint, _ -> new HashSet<>()).add(step);
         for (LabelledAction action : matching(state, Set.of(step))) {
           // The search takes this step again, and reports an error in it with its trace.
           actions.evaluableSuccessors(action, state).stream().map(ActionTable.Successor::state)

@@ -108,7 +108,7 @@ public final class SpecErrors {
       return empty.get();
     }
     String message = message(error);
-    if (message.contains("configuration file") && LoadedSpec.word(run, any -> true).isEmpty()) {
+    if (message.contains("configuration file") && LoadedSpec.word(run, _ -> true).isEmpty()) {
       String config = run.configFile().getFileName().toString();
       return new SpecError(config + ": the configuration is empty. Name the behaviour with SPECIFICATION, or with INIT "
           + "and NEXT, and give each CONSTANT a value", Optional.of(config), 0, 0, List.of());

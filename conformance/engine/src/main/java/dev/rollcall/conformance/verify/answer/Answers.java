@@ -251,7 +251,7 @@ public final class Answers {
     for (Problem problem : problems) {
       if (problem.kind().isMissingEvidence()) {
         List<String> text = problem.text().lines().toList();
-        byRemedy.computeIfAbsent(text.stream().skip(1).limit(1).toList(), any -> new ArrayList<>()).add(text);
+        byRemedy.computeIfAbsent(text.stream().skip(1).limit(1).toList(), _ -> new ArrayList<>()).add(text);
       }
     }
     List<String> lines = new ArrayList<>(List.of("Evidence is missing:"));
@@ -276,7 +276,7 @@ public final class Answers {
   /** Lists the edits that can have caused a failure: all of them, unless the failing entry is known. */
   private List<String> suspectEdits(Optional<Manifest.Configured> entry, Optional<Trace> trace) throws IOException {
     if (entry.isEmpty()) {
-      return changedDefinitions(Claims.changedConstants(specDir, selected.entries().toList()), any -> true);
+      return changedDefinitions(Claims.changedConstants(specDir, selected.entries().toList()), _ -> true);
     }
     // A witness or a mutant records no constants, but may have the configuration of a model.
     List<Manifest.Configured> alike = manifest.entries().filter(each -> each.cfg().equals(entry.get().cfg())).toList();
@@ -311,7 +311,7 @@ public final class Answers {
 
   private Set<String> variablesAtFault(Trace trace, List<FalseConjunct> guards) {
     String property = trace.header().notes().get("violates");
-    return modelOf(trace).filter(any -> property != null).map(model -> SpecVariables.ofProperty(model, property))
+    return modelOf(trace).filter(_ -> property != null).map(model -> SpecVariables.ofProperty(model, property))
         .orElseGet(() -> guards.stream().flatMap(guard -> guard.variables().stream()).collect(Collectors.toSet()));
   }
 
@@ -365,7 +365,7 @@ public final class Answers {
         .filter(subject -> !subject.equals(MissedWitnesses.SUBJECT)).toList();
     List<String> lines = changedClaims(outdated);
     // The changed claims already name the constants, and are followed by the edits that are no adaptations.
-    lines.addAll(changedDefinitions(List.of(), lines.isEmpty() ? any -> true : adaptations::contains));
+    lines.addAll(changedDefinitions(List.of(), lines.isEmpty() ? _ -> true : adaptations::contains));
     Map<String, long[]> actions = new TreeMap<>();
     long[] states = new long[2];
     long[] transitions = new long[2];
@@ -379,7 +379,7 @@ public final class Answers {
           transitions[side] += both.get(side).transitions()
               - both.get(side).duplicates().values().stream().mapToLong(Long::longValue).sum();
           both.get(side).distinctTransitions()
-              .forEach((action, count) -> actions.computeIfAbsent(action, any -> new long[2])[side] += count);
+              .forEach((action, count) -> actions.computeIfAbsent(action, _ -> new long[2])[side] += count);
         }
       }
     }

@@ -127,7 +127,7 @@ final class DefinitionEdits {
   }
 
   private Optional<String> git(String... arguments) {
-    return gitOutputs.computeIfAbsent(List.of(arguments), any -> {
+    return gitOutputs.computeIfAbsent(List.of(arguments), _ -> {
       try {
         return Git.output(specDir, arguments);
       } catch (InterruptedException e) {

@@ -37,7 +37,7 @@ public final class PropertyComments {
         for (Definition each : ModuleFiles.definitions(file)) {
           // Only the nearest definition counts: an instantiated module may use the same name.
           if (names.remove(each.name()) && !each.description().isEmpty()) {
-            comments.computeIfAbsent(each.name(), any -> new LinkedHashSet<>())
+            comments.computeIfAbsent(each.name(), _ -> new LinkedHashSet<>())
                 .add(new Comment(each.description(), each.place()));
           }
         }
@@ -82,7 +82,7 @@ public final class PropertyComments {
         List<String> names = row.path("properties").valueStream()
             .map(property -> property.isObject() ? property.path("name") : property).map(Json::text).toList();
         moduleOf.apply(Json.text(row.path("name")))
-            .ifPresent(module -> properties.computeIfAbsent(module, any -> new HashSet<>()).addAll(names));
+            .ifPresent(module -> properties.computeIfAbsent(module, _ -> new HashSet<>()).addAll(names));
       }
     }
     return properties;

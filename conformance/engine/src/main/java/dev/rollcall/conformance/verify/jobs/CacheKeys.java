@@ -72,7 +72,7 @@ public final class CacheKeys {
     // invalidate cached results.
     Object unpinned = entry instanceof Manifest.Model model ? model.unpinned() : entry;
     String spec = sources.computeIfAbsent(List.of(entry.module(), entry.cfg()),
-        any -> Hash.ofSources(specDir, entry, configurations()));
+        _ -> Hash.ofSources(specDir, entry, configurations()));
     return Hash.of(tlc, unpinned, spec, Hash.of(others));
   }
 

@@ -57,7 +57,7 @@ public final class GuardTraces {
       checked.stream().filter(result -> result.row().name().equals(mutant.name()) && result.row().killed())
           .map(JobFindings.Mutant::steps).findFirst().or(() -> stored.of(mutant.name()))
           .ifPresent(steps -> byModel
-              .computeIfAbsent(List.of(mutant.module(), mutant.cfg()), any -> new LinkedHashMap<>())
+              .computeIfAbsent(List.of(mutant.module(), mutant.cfg()), _ -> new LinkedHashMap<>())
               .put(mutant, steps));
     }
     return byModel.values().stream().map(group -> new GuardTraces(files, cache, group)).toList();

@@ -178,7 +178,7 @@ public record JobFindings(
   public Map<String, List<TlcMessage>> messages() {
     Map<String, List<TlcMessage>> all = new LinkedHashMap<>();
     BiConsumer<String, Finding> add =
-        (name, finding) -> all.computeIfAbsent(name, any -> new ArrayList<>()).addAll(finding.messages());
+        (name, finding) -> all.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(finding.messages());
     models.forEach(model -> add.accept(model.row().name(), model));
     walks.forEach(walk -> add.accept(walk.row().name(), walk));
     proofs.forEach(proof -> add.accept(proof.row().name(), proof));

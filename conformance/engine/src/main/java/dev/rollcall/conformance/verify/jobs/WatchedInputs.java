@@ -70,7 +70,7 @@ public final class WatchedInputs {
 
   /** Starts to watch the inputs of a key, and returns their hash. */
   public synchronized String watch(JobKey key) {
-    return hashesAtStart.computeIfAbsent(key, any -> key.from(keysAtStart));
+    return hashesAtStart.computeIfAbsent(key, _ -> key.from(keysAtStart));
   }
 
   /** Sets the listener that is invoked when {@link #areUnmodified} first finds a write. */

@@ -102,7 +102,7 @@ public final class FleetApplications {
       }
       if (!request.isLostSilently() || process.isEnded() || process.member().isStopped()) {
         silentSince.remove(request);
-      } else if (now - silentSince.computeIfAbsent(request, any -> now) > MAX_LOSS_DELAY_NANOS) {
+      } else if (now - silentSince.computeIfAbsent(request, _ -> now) > MAX_LOSS_DELAY_NANOS) {
         fleet.violated(Guarantee.LOSS_IS_TOLD, request + " is not held, but lost() has not completed");
       }
     });
@@ -167,7 +167,7 @@ public final class FleetApplications {
 
   private CallbackFaults faultsToChange(FleetMember member) {
     return faults.computeIfAbsent(member.node(),
-        any -> new CallbackFaults(new EnumMap<>(InjectedFault.class), new EnumMap<>(InjectedFault.class)));
+        _ -> new CallbackFaults(new EnumMap<>(InjectedFault.class), new EnumMap<>(InjectedFault.class)));
   }
 
   public boolean hasFaults(FleetMember member) {

@@ -39,7 +39,7 @@ public final class FleetElections {
     if (candidacies.isEmpty()) {
       fleet.afterEachRun(this::check);
     }
-    candidacies.computeIfAbsent(member, any -> new TreeSet<>()).add(election);
+    candidacies.computeIfAbsent(member, _ -> new TreeSet<>()).add(election);
     if (member.isRunning()) {
       member.request(() -> enterElection(member, election));
     }
@@ -63,7 +63,7 @@ public final class FleetElections {
   private void enterElection(FleetMember member, ActorId id) {
     ClusterMember process = member.api();
     Election election = process.election(id.value());
-    if (subscriptions.computeIfAbsent(process, any -> new HashSet<>()).add(id)) {
+    if (subscriptions.computeIfAbsent(process, _ -> new HashSet<>()).add(id)) {
       election.listen(new ElectionListener() {
         @Override
         public void gained(long term) {
@@ -80,7 +80,7 @@ public final class FleetElections {
   }
 
   private void onGained(ActorId election, ClusterMember process, FleetMember member) {
-    Map<ClusterMember, FleetMember> running = services.computeIfAbsent(election, any -> new HashMap<>());
+    Map<ClusterMember, FleetMember> running = services.computeIfAbsent(election, _ -> new HashMap<>());
     running.forEach((other, at) -> require(other != at.api() || !at.simulated().lease().isValid(),
         Guarantee.SERVICES_DO_NOT_OVERLAP, () -> member.node() + " begins to lead " + election + " while " + at.node()
             + " still works for it under a live lease"));

@@ -123,7 +123,7 @@ final class SlowStepScenarios extends ClusterScript {
         if (tested.action instanceof RequestedAction) {
           run().log("* " + subject + " requests " + action);
           subject.process()
-              .request(new ActionRequest(action, Optional.of(n2.node()).filter(any -> tested.action.hasTarget())));
+              .request(new ActionRequest(action, Optional.of(n2.node()).filter(_ -> tested.action.hasTarget())));
         }
       }
     }

@@ -240,7 +240,7 @@ public final class Simulation {
     clients.checkRegisters();
     List<Violation> violations = new ArrayList<>(fleet.violations());
     invariants.damage().ifPresent(violations::add);
-    steps.firstLoss().filter(any -> !isAborted).ifPresent(loss -> {
+    steps.firstLoss().filter(_ -> !isAborted).ifPresent(loss -> {
       // No safety property survives a loss of commits. Once the cluster has recovered, they must all hold again.
       violations.removeIf(violation -> violation.at().compareTo(loss) >= 0);
       fleet.forgetViolations();

@@ -66,7 +66,7 @@ public final class SimulationRuns {
       return true;
     };
     try {
-      inParallel(threads, Collections.nCopies(threads, worker), any -> {});
+      inParallel(threads, Collections.nCopies(threads, worker), _ -> {});
     } finally {
       hasEnded.set(true);
     }

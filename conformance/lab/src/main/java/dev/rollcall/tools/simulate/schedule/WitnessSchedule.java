@@ -255,7 +255,7 @@ public final class WitnessSchedule {
   /** Numbers the nodes in the order of their first step. A second process of n1 is named n1b in a trace. */
   private NodeId node(String process) {
     return nodes.computeIfAbsent(process.replaceFirst("(?<=\\d)[a-z]$", ""),
-        any -> NodeId.of("n" + (nodes.size() + 1)));
+        _ -> NodeId.of("n" + (nodes.size() + 1)));
   }
 
   /** Starts or resumes the process that takes the trace's next step. */

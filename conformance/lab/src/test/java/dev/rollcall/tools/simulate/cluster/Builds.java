@@ -124,7 +124,7 @@ public final class Builds {
   public static MemberBuild acquiring(Function<ClusterLock, CompletableFuture<ClusterLock.Held>> acquire) {
     return answering("lock", real -> arguments -> {
       ClusterLock lock = real.api().lock((String) arguments[0]);
-      return replacing(ClusterLock.class, lock, "acquireAsync", none -> acquire.apply(lock));
+      return replacing(ClusterLock.class, lock, "acquireAsync", _ -> acquire.apply(lock));
     });
   }
 

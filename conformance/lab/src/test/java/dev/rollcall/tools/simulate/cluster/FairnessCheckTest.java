@@ -60,7 +60,7 @@ class FairnessCheckTest {
   }
 
   private static MemberBuild assuming(FairStep... steps) {
-    return Builds.replacing(MemberBuild.class, MemberActions.STANDARD, "fairSteps", none -> List.of(steps));
+    return Builds.replacing(MemberBuild.class, MemberActions.STANDARD, "fairSteps", _ -> List.of(steps));
   }
 
   private static Schedule split(String description) {

@@ -34,7 +34,7 @@ final class LateWatches extends ForwardingStore {
   private CompletableFuture<Void> late(CompletableFuture<Void> inTime) {
     CompletableFuture<Void> delayed = new CompletableFuture<>();
     inTime.thenRun(() -> time.get().at(time.get().nowNanos() + late.toNanos(), () -> delayed.complete(null)));
-    delayed.whenComplete((nothing, cancelled) -> inTime.cancel(false));
+    delayed.whenComplete((_, cancelled) -> inTime.cancel(false));
     return delayed;
   }
 }

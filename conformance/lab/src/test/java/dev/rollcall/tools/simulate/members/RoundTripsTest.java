@@ -128,7 +128,7 @@ class RoundTripsTest {
         "NodeLeaveComplete", "SyncViews", "DetectFailure", "MarkNodeFailed", "ElectPrimary", "PrimaryResign",
         "ActivateActor", "DeactivateActor", "PlaceActor", "HandOverActors", "MigrateActors", "TakeDueActor")
         .map(action -> action + " performed").toList());
-    assertWithinBudget("any other step on one name", longest(any -> true), 3);
+    assertWithinBudget("any other step on one name", longest(_ -> true), 3);
   }
 
   @Test

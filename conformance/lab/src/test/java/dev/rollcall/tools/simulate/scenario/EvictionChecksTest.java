@@ -49,7 +49,7 @@ class EvictionChecksTest {
     }
     MemberBuild refusing = Builds.answering("election",
         real -> arguments -> Builds.replacing(Election.class, real.api().election((String) arguments[0]), "campaign",
-            none -> CompletableFuture.failedFuture(new IllegalStateException())));
+            _ -> CompletableFuture.failedFuture(new IllegalStateException())));
     GuaranteeScenario scenario = GuaranteeScenario.of(Rejoin::new).get(0);
 
     assertThat(scenario.runVariants(MemberActions.STANDARD, 1)).hasSize(2)

@@ -58,7 +58,7 @@ class GuaranteeScenariosTest {
 
     List<GuaranteeScenario.Outcome> runs = scenario.runVariants(ignoresCancel, 1);
 
-    GuaranteeScenario.Outcome failed = runs.get(runs.size() - 1);
+    GuaranteeScenario.Outcome failed = runs.getLast();
     assertThat(failed.report("rollcall")).contains(" in the scenario " + scenario.name() + ", seed " + failed.seed())
         .contains("n2 calls lock(x).acquireAsync()")
         .endsWith("Repeat with: rollcall simulate --scenario " + scenario.name() + " --seed " + failed.seed());
@@ -68,7 +68,7 @@ class GuaranteeScenariosTest {
 
   private static ScenarioFailure failureOf(String scenario, MemberBuild build) {
     List<GuaranteeScenario.Outcome> runs = GuaranteeScenario.named(scenario).get(0).runVariants(build, 1);
-    return runs.get(runs.size() - 1).failure().orElseThrow();
+    return runs.getLast().failure().orElseThrow();
   }
 
   @ParameterizedTest
@@ -160,7 +160,7 @@ class GuaranteeScenariosTest {
   @Test
   void views_with_one_number_and_different_members_are_inconsistent() {
     MemberBuild stopsCounting = Builds.answering("view",
-        real -> none -> new MembershipView(Math.min(3, real.api().view().number()), real.api().view().members()));
+        real -> _ -> new MembershipView(Math.min(3, real.api().view().number()), real.api().view().members()));
 
     assertThat(failureOf("MembershipConsistency", stopsCounting).what())
         .isEqualTo("MembershipConsistency is violated by whole members");
@@ -195,7 +195,7 @@ class GuaranteeScenariosTest {
 
   @Test
   void a_member_cannot_excuse_an_overlap_by_denying_its_lease() {
-    MemberBuild deniesLease = Builds.answering("leaseLeft", real -> none -> Duration.ZERO);
+    MemberBuild deniesLease = Builds.answering("leaseLeft", real -> _ -> Duration.ZERO);
     MemberBuild impatient = assembly -> deniesLease.start(new Assembly(assembly.context(),
         assembly.settings().withDrainTimeout(Duration.ofSeconds(1)), assembly.environment(), assembly.platform(),
         assembly.leaveOnClose()));

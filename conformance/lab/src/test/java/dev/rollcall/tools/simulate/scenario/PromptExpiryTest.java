@@ -75,7 +75,7 @@ class PromptExpiryTest {
     }
     GuaranteeScenario scenario = GuaranteeScenario.of(Blocked::new).get(0);
     MemberBuild dawdles = assembly -> Builds.withListener(real -> Builds.replacing(MembershipListener.class, real,
-        "leaseLost", none -> {
+        "leaseLost", _ -> {
           assembly.platform().supervisor().scheduler().park(Duration.ofMillis(5).toNanos());
           real.leaseLost();
           return null;

@@ -27,7 +27,7 @@ class CommittedLeaseTest {
   private static List<Boolean> validity(Entry... entries) {
     Schedule schedule = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(40), List.of(entries));
     Simulation simulation =
-        new Simulation(schedule, Builds.answering("leaseLeft", real -> none -> Duration.ZERO), false);
+        new Simulation(schedule, Builds.answering("leaseLeft", real -> _ -> Duration.ZERO), false);
     Fleet fleet = simulation.fleet();
     List<Boolean> samples = new ArrayList<>();
     for (int seconds : List.of(5, 20, 35)) {

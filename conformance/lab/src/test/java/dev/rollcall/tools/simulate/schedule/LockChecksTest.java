@@ -32,7 +32,7 @@ class LockChecksTest {
   @Test
   void a_lock_that_is_not_held_although_it_was_not_lost_is_a_violation() {
     assertThat(violated(
-        lock -> lock.acquireAsync().thenApply(held -> Builds.replacing(Held.class, held, "isHeld", none -> false))))
+        lock -> lock.acquireAsync().thenApply(held -> Builds.replacing(Held.class, held, "isHeld", _ -> false))))
         .contains("LossIsTold");
   }
 

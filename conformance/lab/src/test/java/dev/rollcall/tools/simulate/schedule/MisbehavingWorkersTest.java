@@ -100,7 +100,7 @@ class MisbehavingWorkersTest {
   @Test
   @Tag("slow")
   void the_simulation_detects_a_worker_that_opens_while_its_member_is_leaving() {
-    MemberBuild leaving = Builds.answering("health", real -> none -> {
+    MemberBuild leaving = Builds.answering("health", real -> _ -> {
       MemberHealth health = real.api().health();
       return new MemberHealth(
           health.state(), health.leaseLeft(), health.storeReachable(), health.settled(), health.complaints(), true);

@@ -201,7 +201,7 @@ class SimulationTest {
   void shrinking_a_schedule_preserves_its_link_latencies() {
     Schedule slow = schedule(at(60, ScheduledAction.NODE_CRASH, null, N1));
     List<Latency> links = List.of(new Latency(Duration.ofMillis(1), Duration.ZERO));
-    assertThat(Shrinker.shrink(slow.withLinks(links), any -> true).links()).isEqualTo(links);
+    assertThat(Shrinker.shrink(slow.withLinks(links), _ -> true).links()).isEqualTo(links);
   }
 
   @Test
