@@ -266,6 +266,6 @@ public final class BalanceTask extends MemberTask {
     });
     triedUntil.in(pause());
     deadline.in(member.config.leaseDuration().multipliedBy(parts).dividedBy(ROUNDS_PER_LEASE));
-    return now;
+    return Collections.unmodifiableMap(now);
   }
 }

@@ -86,7 +86,7 @@ final class KeyWatches {
         armed.remove(begin);
       }
     });
-    return changed;
+    return List.copyOf(changed);
   }
 
   /** Checks all watched keys, and removes and returns the watches whose value has changed. */

@@ -236,7 +236,7 @@ record AdapterSpec(
                 "it is mutable, but is not restored; add @SpecState, make it final, or explain"
                     + " with @MayDiffer why no step depends on it"));
       }
-      return fields;
+      return List.copyOf(fields);
     }
 
     /** Returns the {@link SpecState} on the adapter's type, which makes the entire object the state. */

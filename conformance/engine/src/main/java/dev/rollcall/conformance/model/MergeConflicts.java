@@ -144,7 +144,7 @@ public record MergeConflicts(Path specDir, Path tracesDir, String acceptCommand)
       }
     }
     files.addAll(resolveDeletedTraces());
-    return files;
+    return List.copyOf(files);
   }
 
   /**

@@ -56,7 +56,7 @@ final class ClientStatus {
     if (!failed.isEmpty()) {
       lines.add("The client cannot reach " + String.join(", ", failed) + ". Look there first.");
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private List<String> withoutAnswer(List<String> coordinators) {

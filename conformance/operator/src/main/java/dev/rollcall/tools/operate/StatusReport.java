@@ -136,7 +136,7 @@ public final class StatusReport {
     if (!status.failingHosts().isEmpty()) {
       lines.add("  failing to start actors: " + String.join(" ", names(status.failingHosts())));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static void addHosts(List<String> lines, String head, ClusterStatus status, Predicate<HostStatus> which) {
@@ -160,7 +160,7 @@ public final class StatusReport {
         : ", " + status.electionsLost() + " of them without a living leader until a candidate takes them"));
     addLeaders(lines, "  led by   ", status, leader -> !leader.lost());
     addLeaders(lines, "  lost by  ", status, LeaderStatus::lost);
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static void addLeaders(

@@ -71,7 +71,7 @@ public final class LeftProperties {
     if (!hasManifest && mismatches.isEmpty() && proved(proof).findAny().isEmpty()) {
       mismatches.add(new Mismatch(entry.name() + ": nothing is proved; add an invariant to " + entry.cfg(), false));
     }
-    return mismatches;
+    return List.copyOf(mismatches);
   }
 
   /**

@@ -277,7 +277,7 @@ public final class StepTranslator {
         List<Step> steps = new ArrayList<>();
         when(condition, step).forEach(at -> steps.addAll(steps(args.get(1), scope, at)));
         when(logic.not(condition), step).forEach(at -> steps.addAll(steps(args.get(2), scope, at)));
-        return steps;
+        return List.copyOf(steps);
       }
       case "$Case" -> {
         return cases(formula, scope, step);

@@ -197,7 +197,7 @@ public final class ActionTable {
     try {
       List<Successor> found = new ArrayList<>();
       addSuccessors(action, state, found);
-      return found;
+      return List.copyOf(found);
     } catch (RuntimeException | StackOverflowError e) {
       return List.of();
     }

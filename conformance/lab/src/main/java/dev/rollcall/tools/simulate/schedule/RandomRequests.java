@@ -57,7 +57,7 @@ final class RandomRequests {
     // The delays span four orders of magnitude, from a round trip to more than a lease.
     long delay = 1 + random.nextLong(MAX_DELAY_MILLIS >> random.nextInt(12));
     entries.add(request(action, cause.at().plusMillis(delay), cause.nodes()));
-    return entries;
+    return List.copyOf(entries);
   }
 
   /** @param affected the nodes that are most likely to make the request, or to be its target; empty for all */

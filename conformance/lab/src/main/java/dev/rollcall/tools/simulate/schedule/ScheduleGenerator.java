@@ -321,7 +321,7 @@ public final class ScheduleGenerator {
           some.add(current.get(i));
         }
       }
-      return some;
+      return List.copyOf(some);
     }
 
     /** Adds a crash, after which the processes restart, are replaced under new ids, or stay down. */
