@@ -148,16 +148,21 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   }
 
   private static Optional<byte[]> read(String name, ClassLoader source) {
-    return original(name, source).map(bytes -> isTlc(name) ? patch(bytes, source) : bytes);
+    return original(name, source).map(bytes -> isTlc(name) ? patch(name, bytes, source) : bytes);
   }
 
-  private static byte[] patch(byte[] classFile, ClassLoader source) {
+  private static byte[] patch(String name, byte[] classFile, ClassLoader source) {
     // The class may be a library's, and its patched code refers to TLC and to the engine's hooks.
     ClassHierarchyResolver hierarchy = ClassHierarchyResolver.ofResourceParsing(source)
         .orElse(ClassHierarchyResolver.ofResourceParsing(TLC_SOURCE))
         .orElse(ClassHierarchyResolver.ofResourceParsing(IsolatedLoader.class.getClassLoader())).cached();
     ClassFile format = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchy));
-    return ClassPatcher.patch(StringPatcher.patch(classFile, format), format);
+    try {
+      return ClassPatcher.patch(StringPatcher.patch(classFile, format), format);
+    } catch (IllegalArgumentException e) {
+      // TLC would take an exception to mean that a module has no Java class, and ignore its overrides.
+      throw new LinkageError("cannot load " + name + ": " + e.getMessage(), e);
+    }
   }
 
   private static Optional<byte[]> original(String name, ClassLoader source) {

@@ -80,6 +80,14 @@ class LibraryTest {
 
   @Test
   @Tag("slow")
+  void an_override_that_cannot_be_patched_is_an_error_and_is_not_ignored() throws IOException {
+    Files.delete(library.resolve("Doubling.class"));
+    Files.writeString(Files.createDirectories(library.resolve("tlc2/module")).resolve("Doubling.class"), "damaged");
+    assertThat(Specs.error(Tlc.check(run.withLibrary(library))).message()).contains("cannot load tlc2.module.Doubling");
+  }
+
+  @Test
+  @Tag("slow")
   void a_missing_module_or_library_is_reported_with_a_remedy() {
     assertThat(Specs.error(Tlc.check(run)).message()).contains("Put Doubling.tla beside the spec")
         .contains("TlcRun.withLibrary");
