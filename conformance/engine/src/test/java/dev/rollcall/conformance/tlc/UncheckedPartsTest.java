@@ -114,7 +114,8 @@ class UncheckedPartsTest {
   @ValueSource(strings = {"x < 2 /\\ WF_x(Next) /\\ SF_x(Next)", "[]<>(x = 1) /\\ <>[](x < 3) /\\ (x = 1 ~> x = 2)",
       "[]<><<Next>>_x /\\ <>[][Next]_x", "\\A n \\in {1} : x < n /\\ (n = 1 => WF_x(Next))",
       "\\A n \\in {1} : Always(<>(x = n))",
-      "[](x = 1 => <>(x = 2)) /\\ []WF_x(Next)", "([](x < 2) => <>(x = 1))", "([](x < 2) \\/ []<>(x = 1))"})
+      "[](x = 1 => <>(x = 2)) /\\ []WF_x(Next)", "([](x < 2) => <>(x = 1))", "([](x < 2) \\/ []<>(x = 1))",
+      "[](\\E n \\in {1, 2} : n > 1 /\\ <>(x = n))"})
   void initial_predicates_and_liveness_conditions_are_accepted(String conjunct) throws IOException {
     assertThat(Tlc.check(withConjunct(conjunct)).outcome()).isEqualTo(new Outcome.Passed());
   }

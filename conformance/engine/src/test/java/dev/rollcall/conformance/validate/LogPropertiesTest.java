@@ -159,7 +159,8 @@ class LogPropertiesTest {
       "[](<>P => Q)", "[](P => Q /\\ <>P)", "P => Q /\\ <>P", "P <=> <>Q", "[]P <=> <>Q", "~(<>P <=> <>Q)",
       "~\\E n \\in {1, 2} : <>(x = n)", "~\\A n \\in {1, 2} : <>(x = n)", "\\E n \\in {1, 2} : x = n /\\ <>P",
       "[](\\E n \\in 1..x : <>(x = n))", "~(\\A n \\in 1..x : [](x # n))", "IF P THEN <>Q ELSE x = 3",
-      "CASE P -> <>Q [] OTHER -> ~<>Q", "~Visits(2)", "\\EE y : [](y = x /\\ y < 2)", "[]P -+-> []Q"})
+      "CASE P -> <>Q [] OTHER -> ~<>Q", "~Visits(2)", "\\EE y : [](y = x /\\ y < 2)", "[]P -+-> []Q",
+      "[](IF P THEN FALSE ELSE <>Q)", "IF <>P THEN FALSE ELSE TRUE", "[](CASE P -> FALSE [] OTHER -> <>Q)"})
   void a_safety_property_of_another_form_is_refused_and_not_listed_as_liveness(String formula) {
     assertThatThrownBy(() -> uncheckedLiveness(formula)).isInstanceOf(SpecErrorException.class)
         .hasMessageContaining("this part of Formula forbids states or steps");
@@ -169,7 +170,8 @@ class LogPropertiesTest {
   @ValueSource(strings = {"<>P", "~[]P", "P ~> Q", "[]<>P", "<>[]P", "~<>[]P", "[](P => <>Q)", "<>(P /\\ []Q)",
       "~([]P /\\ <>Q)", "[]P \\/ <>Q", "[]P => []Q", "<>P => <>Q", "<>P <=> <>Q", "WF_x(Up) => []<><<Leap>>_x",
       "\\E n \\in {1, 2} : <>(x = n)", "IF People = {} THEN TRUE ELSE SF_x(Up)", "CASE P -> <>Q [] OTHER -> TRUE",
-      "Visits(2)"})
+      "Visits(2)", "[](P => \\E n \\in {1, 2} : n # 1 /\\ <>(x = n))", "IF People # {} THEN <>P ELSE FALSE",
+      "[](IF P THEN <>Q ELSE TRUE)"})
   void a_property_that_no_finite_log_can_violate_is_listed_as_liveness(String formula) throws IOException {
     assertThat(uncheckedLiveness(formula)).containsExactly("Formula");
   }

@@ -52,7 +52,7 @@ record TemporalForms(FastTool tool) {
 
   /**
    * Returns the parts through which a finite behaviour may give a formula this value, whatever follows it. An unknown
-   * form counts as such a part, so that it is refused.
+   * form counts as such a part, so that it is refused. Nothing is evaluated, so {@code <>P} is taken to be satisfiable.
    */
   private List<Action> decidingParts(Action given, boolean value) {
     Action formula = unwrapped(given);
@@ -78,8 +78,9 @@ record TemporalForms(FastTool tool) {
           all(List.of(negated(formula, operands.getFirst(), true), negated(formula, operands.getLast(), value)))));
       case "$BoundedForall", "$UnboundedForall" -> quantified(formula, value, true);
       case "$BoundedExists", "$UnboundedExists" -> quantified(formula, value, false);
-      case "$IfThenElse" -> any(each(operands.subList(1, operands.size()), value));
-      case "$Case" -> any(each(operands.stream().map(arm -> operands(arm).getLast()).toList(), value));
+      case "$IfThenElse" -> selected(operands.subList(0, 1), operands.subList(1, operands.size()), value);
+      case "$Case" -> selected(operands.stream().flatMap(arm -> operands(arm).reversed().stream().skip(1)).toList(),
+          operands.stream().map(arm -> operands(arm).getLast()).toList(), value);
       default -> List.of(formula);
     };
   }
@@ -90,7 +91,8 @@ record TemporalForms(FastTool tool) {
 
   /** For {@code []F} and {@code <>F}. A part of F that is not temporal is replaced, because any state may decide it. */
   private List<Action> inAnyState(Action formula, boolean value) {
-    return any(each(operands(formula), value)).stream().map(part -> isTemporal(part) ? part : formula).toList();
+    return decidingParts(operands(formula).getFirst(), value).stream().map(part -> isTemporal(part) ? part : formula)
+        .toList();
   }
 
   /** Returns the deciding parts of {@code ~operand}. A temporal one is replaced by the formula that negates it. */
@@ -100,17 +102,26 @@ record TemporalForms(FastTool tool) {
 
   /** A set that depends on the state is a deciding part too, because it may be empty. */
   private List<Action> quantified(Action formula, boolean value, boolean valueIfEmpty) {
-    return Stream.concat(decidingParts(operands(formula).getFirst(), value).stream(),
-        sets(formula).filter(set -> value == valueIfEmpty && level(set) > LevelConstants.ConstantLevel)).toList();
+    return any(List.of(decidingParts(operands(formula).getFirst(), value),
+        value == valueIfEmpty ? sets(formula).toList() : List.of()));
   }
 
-  /** Combines operands of which each decides the formula by itself. */
-  private static List<Action> any(List<List<Action>> parts) {
-    return parts.stream().flatMap(List::stream).toList();
+  /** The conditions are parts too, because they may select a branch that is a constant. */
+  private List<Action> selected(List<Action> conditions, List<Action> branches, boolean value) {
+    List<List<Action>> parts = each(branches, value);
+    return parts.stream().allMatch(List::isEmpty) ? List.of() : any(List.of(conditions, any(parts)));
+  }
+
+  /**
+   * Combines operands of which each decides the formula by itself. A constant does not count, because no behaviour
+   * affects it. It is usually a guard, as in {@code \E n \in S : n \notin Faulty /\ <>P(n)}.
+   */
+  private List<Action> any(List<List<Action>> parts) {
+    return parts.stream().flatMap(List::stream).filter(part -> level(part) > LevelConstants.ConstantLevel).toList();
   }
 
   /** Combines operands that decide the formula only together. */
-  private static List<Action> all(List<List<Action>> parts) {
+  private List<Action> all(List<List<Action>> parts) {
     return parts.stream().anyMatch(List::isEmpty) ? List.of() : any(parts);
   }
 
