@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Looks up the spec's steps that match a logged event or share parameter values with it. Not thread-safe. */
 final class StepIndex {
@@ -63,10 +64,16 @@ final class StepIndex {
         .noneMatch(label -> label.params().containsKey(name) || spec.mayChoose(state, label, name)));
   }
 
-  /** Returns the names of the parameters and choices that an event omits, in its step between two states. */
-  List<String> omitted(TraceState event, StateHandle from, StateHandle to) {
-    return named(event, from).stream().flatMap(label -> from.choices(label, Optional.of(to)).stream())
-        .flatMap(all -> all.keySet().stream()).distinct().filter(name -> !event.params().containsKey(name)).toList();
+  /**
+   * Returns the parameters that an event omits, as in {@code n of Ack}.
+   *
+   * @param to the state after the event, if it is known; the result then includes the choices inside the action
+   */
+  Stream<String> omitted(TraceState event, StateHandle from, Optional<StateHandle> to) {
+    return named(event, from).stream()
+        .flatMap(label -> to.isPresent() ? from.choices(label, to).stream() : Stream.of(label.params()))
+        .flatMap(all -> all.keySet().stream()).filter(name -> !event.params().containsKey(name))
+        .map(name -> name + " of " + event.action());
   }
 
   /** Returns whether the action's quantified variables can take their logged values in this transition. */

@@ -34,6 +34,7 @@ class SearchBudgetTest {
       Stop == x = 99 /\\ x' = x
       Next == Spin \\/ Slip \\/ Stop \\/ \\E hand \\in {0}, n \\in 1..200 : Turn(hand, n)
       Known == x >= 0
+      Low == x < 2
       ====
       """;
 
@@ -48,47 +49,78 @@ class SearchBudgetTest {
   @Test
   void a_slow_search_is_reported_once_with_the_advice() {
     now.set(SearchBudget.SLOW.toNanos() - 1);
-    budget.tried(1);
+    budget.warnIfSlow();
     assertThat(warnings).isEmpty();
     now.incrementAndGet();
-    budget.tried(1);
-    budget.tried(1);
+    budget.warnIfSlow();
+    budget.warnIfSlow();
     assertThat(warnings).containsExactly("the search for event 7, Stop, is slow. Log more");
-  }
-
-  @Test
-  void only_the_steps_after_the_first_count_towards_the_limit() {
-    budget.tried(SearchBudget.MAX_ALTERNATIVES + 1);
-    budget.tried(1);
-    assertThatThrownBy(() -> budget.tried(2)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Tag("slow")
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {"Turn | Add these parameters to the log: n of Turn",
       "Spin | Add these parameters to the log: n of Spin",
-      "Slip | Add more variables to the log, or the steps that it omits"})
+      "Slip | Log the values of more variables"})
   void a_search_past_the_limit_names_what_the_log_omits(String action, String advice) {
     Map<String, Value> params = action.equals("Turn") ? Map.of("hand", Value.of(0)) : Map.of();
-    assertThatThrownBy(() -> validate(action, params, 200)).isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("no verdict: the search for event 201, Stop, stopped after 1,000,000 alternative steps. " + advice);
+    assertThatThrownBy(() -> validate("Known", log(action, params, 200))).isInstanceOf(IllegalArgumentException.class)
+        .hasMessage("no verdict: the search for event 201, Stop, stopped after 1,000,000 steps for ambiguous events. "
+            + advice);
   }
 
   @Tag("slow")
   @Test
   void a_rejection_without_a_violation_or_unlogged_actions_is_searched_only_once() throws IOException {
-    // One search tries 199 alternatives in 30 states for each of 150 events, so any repetition would pass the limit.
-    assertThat(validate("Turn", Map.of(), 150).rejection().orElseThrow().event().action()).isEqualTo("Stop");
+    // One search tries 200 steps in 30 states for each of 150 events, so any repetition would pass the limit.
+    assertThat(validate("Known", log("Turn", Map.of(), 150)).rejection().orElseThrow().event().action())
+        .isEqualTo("Stop");
   }
 
-  private Validation validate(String action, Map<String, Value> params, int count) throws IOException {
+  @Tag("slow")
+  @Test
+  void a_rejection_stands_if_only_the_search_for_its_cause_reaches_the_limit() throws IOException {
+    assertThat(validate("Low", log("Turn", Map.of(), 200)).rejection().orElseThrow().mismatch())
+        .contains("the search for one reached its limit");
+  }
+
+  @Tag("slow")
+  @Test
+  void steps_that_the_logged_state_rules_out_do_not_count_towards_the_limit() throws IOException {
+    List<TraceState> log = new ArrayList<>(List.of(new TraceState(1, "Pick", Map.of(), Map.of())));
+    for (int i = 2; i <= 250; i++) {
+      log.add(new TraceState(i, "Show", Map.of(), Map.of("shown", Value.of(1))));
+    }
+    log.add(new TraceState(251, "Show", Map.of(), Map.of("x", Value.of(2))));
+    String module = """
+        ---- MODULE Dial ----
+        EXTENDS Naturals
+        VARIABLES x, shown
+        Init == x = 0 /\\ shown = 0
+        Pick == x' \\in {1, 2} /\\ shown' = shown
+        Show == shown' \\in 1..(IF x = 2 THEN 5000 ELSE 1) /\\ x' = x
+        Next == Pick \\/ Show
+        ====
+        """;
+    assertThat(validate(module, "", log).rejection()).isEmpty();
+  }
+
+  private static List<TraceState> log(String action, Map<String, Value> params, int count) {
     List<TraceState> log = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
       log.add(new TraceState(i, action, params, Map.of()));
     }
     log.add(new TraceState(count + 1, "Stop", Map.of(), Map.of()));
-    TlcRun run = TlcRun.of(Files.writeString(temp.resolve("Dial.tla"), SPEC),
-        Files.writeString(temp.resolve("Dial.cfg"), "INIT Init NEXT Next INVARIANT Known"));
+    return log;
+  }
+
+  private Validation validate(String invariant, List<TraceState> log) throws IOException {
+    return validate(SPEC, "INVARIANT " + invariant, log);
+  }
+
+  private Validation validate(String module, String checked, List<TraceState> log) throws IOException {
+    TlcRun run = TlcRun.of(Files.writeString(temp.resolve("Dial.tla"), module),
+        Files.writeString(temp.resolve("Dial.cfg"), "INIT Init NEXT Next " + checked));
     return TraceValidator.load(run, Set.of(), validator -> validator.validate(log.iterator()));
   }
 }

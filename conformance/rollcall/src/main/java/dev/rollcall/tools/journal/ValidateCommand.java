@@ -76,8 +76,9 @@ import picocli.CommandLine.Spec;
             + "that the same action has needed before. A valid log that needs a wider search is rejected: log "
             + "more, or define one action for a long sequence of steps.",
         "",
-        "If events omit parameters or results, the command may have to try every combination of them. After a million "
-            + "alternative steps for one event, it stops with exit code 2, and names the parameters to log."},
+        "An event is ambiguous if it matches in several ways, as when it omits a parameter. The command may have to try "
+            + "every combination of these ways. If one search tries a million steps for such events, the command stops "
+            + "with exit code 2, and says what the log should add."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",

@@ -107,7 +107,7 @@ class OwnSpecTest {
     CommandRun run = validate("{\"action\": \"Up\"}\n".repeat(200) + "{\"action\": \"Stop\"}\n");
 
     assertThat(run.err()).contains("run.jsonl:201: no verdict: the search for event 201, Stop, stopped after "
-        + "1,000,000 alternative steps. Add these parameters to the log: n of Up");
+        + "1,000,000 steps for ambiguous events. Add these parameters to the log: n of Up");
     assertThat(run.out()).isEmpty();
     assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
   }
