@@ -73,8 +73,8 @@ class SearchBudgetTest {
   @Test
   void a_rejection_without_a_violation_or_unlogged_actions_is_searched_only_once() throws IOException {
     // One search tries 200 steps in 30 states for each of 150 events, so any repetition would pass the limit.
-    assertThat(validate("Known", log("Turn", Map.of(), 150)).rejection().orElseThrow().event().action())
-        .isEqualTo("Stop");
+    assertThat(validate("Known", log("Turn", Map.of(), 150)).rejection().orElseThrow().text())
+        .contains("x = 99").doesNotContain("limit");
   }
 
   @Tag("slow")
