@@ -220,11 +220,13 @@ class BlockedDiagnosticsTest {
   @Test
   void a_member_on_threads_stops_its_work_and_then_close_waits_for_the_metrics() throws Exception {
     RecordingListener listener = new RecordingListener();
+    Waiter waiter = new Waiter();
     MemberMetrics blocking = new MemberMetrics() {
       @Override
       public void event(String name) {
         if (name.equals("leaseLost")) {
           unblocked.join();
+          waiter.holdUp();
           timeline.add(name);
         }
       }
@@ -233,7 +235,10 @@ class BlockedDiagnosticsTest {
         .config(TestMembers.leaseOfMinutes(10)).listener(listener).metrics(blocking)
         .leaveOnClose(Duration.ZERO).start());
 
-    CompletableFuture<Void> closed = CompletableFuture.runAsync(member::close).thenRun(() -> timeline.add("closed"));
+    CompletableFuture<Void> closed = CompletableFuture.runAsync(() -> {
+      waiter.run(member::close);
+      timeline.add("closed");
+    });
 
     listener.await("leaseLost");
     unblock();

@@ -7,6 +7,7 @@ import static dev.rollcall.runtime.WorkingMember.BUFFER;
 import static dev.rollcall.runtime.WorkingMember.NO_TIMERS;
 import static dev.rollcall.runtime.WorkingMember.OWN;
 import static dev.rollcall.runtime.WorkingMember.REPORTS;
+import static dev.rollcall.runtime.WorkingMember.SLOW_WORK_STOPPED;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,12 +22,12 @@ import dev.rollcall.NodeState;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.WorkingMember.Caller;
+import dev.rollcall.runtime.WorkingMember.SlowWork;
 import dev.rollcall.store.StoreUnavailableException;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests on real threads what {@code close()} has done when it returns, for each kind of caller. */
 class CloseCallersTest {
-  private final CountDownLatch isFlushing = new CountDownLatch(1);
+  private final Waiter waiter = new Waiter();
   private final CountDownLatch mayFlush = new CountDownLatch(1);
   private WorkingMember n1;
 
@@ -56,22 +57,11 @@ class CloseCallersTest {
     n1 = new WorkingMember(config, options);
   }
 
-  private void holdUpFlush() {
-    n1.beforeFlush = () -> {
-      isFlushing.countDown();
-      Latches.await(mayFlush);
-    };
-  }
-
   private CompletableFuture<Void> closeFrom(Caller caller, Runnable nextLine) {
-    return closeOn(code -> n1.callFrom(caller, code), nextLine);
-  }
-
-  private CompletableFuture<Void> closeOn(Executor caller, Runnable nextLine) {
     return CompletableFuture.runAsync(() -> {
-      n1.member.close();
+      waiter.run(n1.member::close);
       nextLine.run();
-    }, caller);
+    }, code -> n1.callFrom(caller, code));
   }
 
   private void assertOtherWorkIsHandedOver() {
@@ -93,8 +83,10 @@ class CloseCallersTest {
   @EnumSource
   void close_hands_over_all_other_work_before_it_returns_and_leaves(Caller caller) throws Exception {
     start();
+    n1.addSlowWork(SlowWork.besides(caller), waiter, true);
 
     closeFrom(caller, () -> {
+      assertThat(n1.timeline).contains(SLOW_WORK_STOPPED);
       assertOtherWorkIsHandedOver();
       assertThat(n1.member.state() == NodeState.LEFT).as("has left").isEqualTo(!caller.isCallbackOrJob());
     }).get(1, MINUTES);
@@ -106,6 +98,7 @@ class CloseCallersTest {
   @EnumSource(names = {"WORKER_OPEN", "WORKER_CLOSE", "GAINED", "LOST", "JOB"})
   void the_member_resigns_and_drains_at_once_if_only_the_work_of_the_caller_remains(Caller caller) throws Exception {
     start();
+    n1.inDrainHook = waiter::holdUp;
 
     closeFrom(caller, () -> {
       assertThat(n1.member.isPrimary()).isFalse();
@@ -134,10 +127,11 @@ class CloseCallersTest {
       n1.beforeFlush = () -> {
         // A release of the lock would have begun before that of the election.
         await("the peer leads").until(n1.peer.election(REPORTS)::isLeader);
+        waiter.holdUp();
         n1.write(fence);
       };
 
-      n1.member.close();
+      waiter.run(n1.member::close);
 
       assertThat(wasFlushed.get(1, MINUTES)).isTrue();
       assertThatThrownBy(() -> n1.write(fence)).isInstanceOf(StaleFenceException.class);
@@ -168,18 +162,21 @@ class CloseCallersTest {
   @Test
   void a_second_close_joins_the_leave() throws Exception {
     start();
-    holdUpFlush();
-    CompletableFuture<Void> first = closeFrom(Caller.ORDINARY_THREAD, this::assertOtherWorkIsHandedOver);
+    CountDownLatch isFlushing = new CountDownLatch(1);
+    n1.beforeFlush = () -> {
+      isFlushing.countDown();
+      waiter.holdUp();
+    };
+    CompletableFuture<Void> first = CompletableFuture.runAsync(() -> {
+      n1.member.close();
+      assertOtherWorkIsHandedOver();
+    }, task -> new Thread(task).start());
     Latches.await(isFlushing);
-    CompletableFuture<Thread> thread = new CompletableFuture<>();
-    CompletableFuture<Void> second = closeOn(code -> thread.complete(new Thread(code)), () -> {
+
+    CompletableFuture<Void> second = closeFrom(Caller.ORDINARY_THREAD, () -> {
       assertOtherWorkIsHandedOver();
       assertThat(n1.member.state()).isEqualTo(NodeState.LEFT);
     });
-
-    thread.get().start();
-    await("the second call waits").until(() -> thread.get().getState() == Thread.State.TIMED_WAITING);
-    mayFlush.countDown();
 
     CompletableFuture.allOf(first, second).get(1, MINUTES);
     awaitEndOfLeave();
@@ -225,6 +222,7 @@ class CloseCallersTest {
         n1.member.close();
       }
     });
+    n1.beforeFlush = waiter::holdUp;
 
     closeFrom(Caller.ORDINARY_THREAD, this::assertOtherWorkIsHandedOver).get(1, MINUTES);
 
@@ -289,7 +287,10 @@ class CloseCallersTest {
   @Tag("realtime")
   void a_callback_job_or_stage_waits_for_a_lease_and_the_leave_goes_on_without_it(Caller caller) throws Exception {
     start(MEDIUM_LEASE, builder -> builder);
-    holdUpFlush();
+    n1.beforeFlush = () -> {
+      waiter.holdUp();
+      Latches.await(mayFlush);
+    };
     long began = System.nanoTime();
 
     closeFrom(caller, () -> assertThat(n1.timeline).containsExactly("job stopped")).get(1, MINUTES);

@@ -24,6 +24,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -207,9 +208,18 @@ class CloseTest {
   @Test
   void close_delivers_the_final_callbacks_even_on_an_interrupted_thread() throws Exception {
     ClusterMember member = primaryWithAnActor(LONG_LEASE);
+    Waiter waiter = new Waiter();
+    AtomicBoolean hasListenerContinued = new AtomicBoolean();
+    listener.onEvent(event -> {
+      if (event.equals("leaseLost")) {
+        waiter.holdUp();
+        hasListenerContinued.set(true);
+      }
+    });
     Thread.currentThread().interrupt();
-    member.close();
+    waiter.run(member::close);
     assertThat(Thread.interrupted()).as("it stays interrupted").isTrue();
+    assertThat(hasListenerContinued).isTrue();
     assertThat(listener.events()).contains("deactivated a 1", "leaseLost", "primaryLost n1");
   }
 

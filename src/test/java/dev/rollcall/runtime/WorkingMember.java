@@ -15,7 +15,9 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -28,6 +30,8 @@ final class WorkingMember implements AutoCloseable {
   static final ActorId BUFFER = ActorId.of("buffer");
   static final String REPORTS = "reports";
   static final String OWN = "own";
+  static final String SLOW_WORK_STOPPED = "slow work stopped";
+  private static final String SLOW = "slow";
   /** Even its step timeout is longer than a test waits, so a needless wait fails the test. */
   static final MembershipConfig NO_TIMERS = TestMembers.leaseOfMinutes(4);
 
@@ -35,7 +39,7 @@ final class WorkingMember implements AutoCloseable {
   /** The link that all members share. */
   final HookedLink link = new HookedLink(store);
   final RecordingListener listener = new RecordingListener();
-  /** Receives {@code flushed}, {@code job stopped} and {@code drained}. */
+  /** Receives {@code flushed}, {@code job stopped}, {@link #SLOW_WORK_STOPPED} and {@code drained}. */
   final List<String> timeline = new CopyOnWriteArrayList<>();
   final ClusterMember member;
   final ClusterMember peer;
@@ -45,6 +49,7 @@ final class WorkingMember implements AutoCloseable {
 
   private final MembershipConfig config;
   private final List<ClusterMember> members = new CopyOnWriteArrayList<>();
+  private final Map<String, Runnable> inEvents = new ConcurrentHashMap<>();
 
   enum Caller {
     ORDINARY_THREAD, LISTENER, WORKER_OPEN, WORKER_CLOSE, GAINED, LOST, JOB, STAGE, HANDLER, HOLDER;
@@ -55,8 +60,25 @@ final class WorkingMember implements AutoCloseable {
     }
   }
 
+  /** The kinds of work that can take long to stop. */
+  enum SlowWork {
+    WORKER, LISTENER, JOB, LOST, HOLDER;
+
+    /** Returns a kind that does not need the caller's thread. Each kind occurs for some caller. */
+    static SlowWork besides(Caller caller) {
+      return switch (caller) {
+        case ORDINARY_THREAD, LISTENER -> WORKER;
+        case WORKER_OPEN, JOB -> LOST;
+        case WORKER_CLOSE, HOLDER -> JOB;
+        case GAINED, STAGE -> HOLDER;
+        case LOST, HANDLER -> LISTENER;
+      };
+    }
+  }
+
   WorkingMember(MembershipConfig config, UnaryOperator<ClusterMember.Builder> options) {
     this.config = config;
+    listener.onEvent(event -> inEvents.getOrDefault(event, () -> {}).run());
     member = start("n1", builder -> options.apply(builder.listener(listener).actorFactory(this::open).drain(() -> {
       inDrainHook.run();
       return CompletableFuture.completedFuture(timeline.add("drained"));
@@ -66,16 +88,7 @@ final class WorkingMember implements AutoCloseable {
     listener.await("viewChanged [n1, n2]");
     member.actors().activate(BUFFER).join();
     member.actors().worker(BUFFER, Object.class).join();
-    CountDownLatch isRunning = new CountDownLatch(1);
-    member.election(REPORTS).whileLeading(() -> {
-      try {
-        isRunning.countDown();
-        Thread.sleep(Long.MAX_VALUE);
-      } finally {
-        timeline.add("job stopped");
-      }
-    });
-    Latches.await(isRunning);
+    startJob(REPORTS, () -> timeline.add("job stopped"));
     peer.election(REPORTS).campaign();
   }
 
@@ -108,6 +121,75 @@ final class WorkingMember implements AutoCloseable {
     });
   }
 
+  /**
+   * Starts work that holds up the waiter when it is stopped. It stops last, so that the waiter has no other reason to
+   * wait.
+   *
+   * @param leaves whether the member hands over its actors when it is closed
+   */
+  void addSlowWork(SlowWork kind, Waiter waiter, boolean leaves) {
+    Runnable stop = () -> {
+      waiter.await(() -> peer.election(REPORTS).isLeader() && (!leaves || peer.actors().runs(BUFFER)));
+      waiter.holdUp();
+      timeline.add(SLOW_WORK_STOPPED);
+    };
+    switch (kind) {
+      case WORKER -> startWorker(SLOW, stop);
+      case LISTENER -> on("primaryLost n1", stop);
+      case JOB -> startJob(SLOW, stop);
+      case LOST -> startLeader(SLOW, stop);
+      case HOLDER -> startHolder(SLOW, stop);
+    }
+  }
+
+  private void startWorker(String name, Runnable inClose) {
+    on("deactivated " + name + " 1", inClose);
+    member.actors().activate(ActorId.of(name)).join();
+    member.actors().worker(ActorId.of(name), Object.class).join();
+  }
+
+  private void startJob(String election, Runnable afterInterrupt) {
+    CountDownLatch isRunning = new CountDownLatch(1);
+    member.election(election).whileLeading(() -> {
+      try {
+        isRunning.countDown();
+        Thread.sleep(Long.MAX_VALUE);
+      } finally {
+        afterInterrupt.run();
+      }
+    });
+    Latches.await(isRunning);
+  }
+
+  private void startLeader(String election, Runnable inLost) {
+    CountDownLatch hasGained = new CountDownLatch(1);
+    member.election(election).listen(new ElectionListener() {
+      @Override
+      public void gained(long term) {
+        hasGained.countDown();
+      }
+
+      @Override
+      public void lost(long term) {
+        inLost.run();
+      }
+    });
+    member.election(election).campaign();
+    Latches.await(hasGained);
+  }
+
+  private void startHolder(String lock, Runnable afterLoss) {
+    CountDownLatch isHeld = new CountDownLatch(1);
+    Thread.ofPlatform().daemon().start(() -> {
+      try (Held held = acquire(lock)) {
+        isHeld.countDown();
+        held.lost().toCompletableFuture().join();
+        afterLoss.run();
+      }
+    });
+    Latches.await(isHeld);
+  }
+
   /** Makes this kind of caller run the code once, and does not wait for it. */
   void callFrom(Caller caller, Runnable code) {
     ActorId actor = ActorId.of(OWN);
@@ -123,9 +205,7 @@ final class WorkingMember implements AutoCloseable {
         member.actors().activate(actor);
       }
       case WORKER_CLOSE -> {
-        on("deactivated own 1", code);
-        member.actors().activate(actor).join();
-        member.actors().worker(actor, Object.class).join();
+        startWorker(OWN, code);
         member.actors().deactivate(actor);
       }
       case GAINED -> {
@@ -138,20 +218,7 @@ final class WorkingMember implements AutoCloseable {
         election.campaign();
       }
       case LOST -> {
-        CountDownLatch hasGained = new CountDownLatch(1);
-        election.listen(new ElectionListener() {
-          @Override
-          public void gained(long term) {
-            hasGained.countDown();
-          }
-
-          @Override
-          public void lost(long term) {
-            code.run();
-          }
-        });
-        election.campaign();
-        Latches.await(hasGained);
+        startLeader(OWN, code);
         election.resign();
       }
       case JOB -> election.whileLeading(code::run);
@@ -180,11 +247,7 @@ final class WorkingMember implements AutoCloseable {
 
   /** Runs the code inside the callback that the listener records as this event. */
   void on(String event, Runnable code) {
-    listener.onEvent(each -> {
-      if (each.equals(event)) {
-        code.run();
-      }
-    });
+    inEvents.put(event, code);
   }
 
   Held acquire(String lock) {

@@ -14,6 +14,7 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.runtime.Latches;
 import dev.rollcall.runtime.MemberChecks;
+import dev.rollcall.runtime.Waiter;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.testkit.TestCluster;
 import java.lang.ref.WeakReference;
@@ -59,19 +60,21 @@ class ElectionThreadsTest {
     cluster.start(2, checks);
     CountDownLatch begun = new CountDownLatch(1);
     AtomicBoolean runs = new AtomicBoolean();
+    Waiter waiter = new Waiter();
     reports(0).whileLeading(() -> {
       runs.set(true);
       begun.countDown();
       try {
         Thread.sleep(60_000);
       } catch (InterruptedException e) {
+        waiter.holdUp();
         runs.set(false);
       }
     });
     Latches.await(begun);
     AtomicBoolean ranThen = new AtomicBoolean();
     CompletableFuture<Void> other = reports(1).campaign().thenAccept(term -> ranThen.set(runs.get()));
-    member(0).close();
+    waiter.run(member(0)::close);
     other.get(LONG_LEASE.leaseDuration().toMillis() / 4, TimeUnit.MILLISECONDS);
     assertThat(ranThen).isFalse();
   }
