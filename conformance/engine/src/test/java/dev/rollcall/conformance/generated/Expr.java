@@ -73,6 +73,15 @@ record Expr(String text, Function<Map<String, Value>, Value> meaning) {
     return new Expr("(~" + this + ")", scope -> Value.of(!holds(scope)));
   }
 
+  /** Returns the expression in the next state. The scope must be {@linkplain Model#stepScope that of a step}. */
+  Expr primed() {
+    return new Expr("(" + this + ")'", scope -> {
+      Map<String, Value> next = new HashMap<>(scope);
+      next.replaceAll((name, now) -> scope.getOrDefault(name + "'", now));
+      return value(next);
+    });
+  }
+
   Expr choose(Expr then, Expr otherwise) {
     return new Expr("(IF " + this + " THEN " + then + " ELSE " + otherwise + ")",
         scope -> (holds(scope) ? then : otherwise).value(scope));

@@ -15,6 +15,8 @@ import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.explore.graph.CoveringSuite;
 import dev.rollcall.conformance.generated.AnnotatedProgram.Copied;
+import dev.rollcall.conformance.generated.LogProperties.Case;
+import dev.rollcall.conformance.generated.LogProperties.Verdict;
 import dev.rollcall.conformance.model.CoveringTraces;
 import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Prover;
@@ -23,6 +25,7 @@ import dev.rollcall.conformance.replay.ReplayResult;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -59,7 +62,6 @@ import org.junit.jupiter.api.io.TempDir;
  * implementation, and reject one with a single fault. {@code -Dspecs=200} tries more specifications, and
  * {@code -Dseed=N -Dspecs=1} repeats one.
  */
-@Tag("slow")
 class GeneratedFaultsTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final int MANY_SPECS = 100;
@@ -80,29 +82,39 @@ class GeneratedFaultsTest {
   private String context = "";
 
   @Test
+  @Tag("slow")
   void a_generated_class_passes_exploration_and_replay_unless_it_has_a_fault(TestInfo test) {
     forEachModel(test, 2, this::checkClasses,
         Stream.of(WITH_COPIES, WITHOUT_COPIES, TRACE_REPLAY).flatMap(route -> cases(route, Program.Fault.values())));
   }
 
   @Test
+  @Tag("slow")
   void a_generated_process_passes_exploration_unless_it_has_a_fault(TestInfo test) {
     forEachModel(test, 2, this::checkProcesses,
         Stream.of(WITH_SNAPSHOTS, WITHOUT_SNAPSHOTS).flatMap(route -> cases(route, Program.Fault.values())));
   }
 
   @Test
+  @Tag("slow")
   void log_validation_accepts_a_generated_log_unless_a_fault_was_injected_into_it(TestInfo test) {
     forEachModel(test, 4, this::checkLogs, Stream.concat(cases("log", Logs.Fault.values()), Stream.of("log, ASSUME")));
   }
 
   @Test
+  void log_validation_accepts_a_generated_log_unless_it_violates_a_generated_property(TestInfo test) {
+    forEachModel(test, 3, this::checkProperties, LogProperties.kinds());
+  }
+
+  @Test
+  @Tag("slow")
   void the_prover_does_not_prove_a_property_that_is_violated_for_some_model_size(TestInfo test) {
     forEachModel(test, 6, this::checkProofs,
         Stream.concat(cases("proof", FalseClaim.Fault.values()), Stream.of("proof, NONE")));
   }
 
   @Test
+  @Tag("slow")
   void diff_never_calls_two_versions_equal_if_check_gives_them_different_verdicts(TestInfo test) {
     forEachModel(test, 2, this::checkEdits, cases("diff", SpecEdit.values()));
   }
@@ -227,7 +239,7 @@ class GeneratedFaultsTest {
   }
 
   private void checkLogs(Model model) throws IOException {
-    Logs logs = new Logs(model);
+    Logs logs = new Logs(model, Set.of());
     TraceValidator.load(model.write(directory, "", ""), Set.of(), validator -> {
       for (Logs.Fault fault : Logs.Fault.values()) {
         Stream.generate(() -> logs.with(fault)).limit(LOGS_PER_FAULT).flatMap(Optional::stream)
@@ -243,6 +255,49 @@ class GeneratedFaultsTest {
     assertThatThrownBy(() -> TraceValidator.load(run, Set.of(), validator -> validator.validate(log.iterator())),
         "false pass: a log is validated under ASSUME %s", assumption).hasMessageFindingMatch("(?i)assum");
     exercised.merge("log, ASSUME", 1, Integer::sum);
+  }
+
+  private void checkProperties(Model model) throws IOException {
+    checkSupported(model, Set.of());
+    checkRefused(model);
+    checkSupported(model, Set.of(Grammar.pick(new SplittableRandom(model.seed()), model.actions()).name()));
+  }
+
+  private void checkSupported(Model model, Set<String> unlogged) throws IOException {
+    LogProperties properties = new LogProperties(model, unlogged);
+    List<Case> cases = properties.supported();
+    if (cases.isEmpty()) {
+      return;
+    }
+    List<String> unchecked = TraceValidator.load(properties.write(directory, cases), unlogged, validator -> {
+      for (Case each : cases) {
+        for (List<TraceState> log : each.logs()) {
+          List<Verdict> allowed = properties.allowed(each, log);
+          Verdict found = Verdict.of(validator.validate(log.iterator()));
+          assertThat(found).withFailMessage(() -> "the log is " + found + ", but must be " + allowed.getFirst() + "\n"
+              + properties.describe(each, log)).isIn(allowed);
+        }
+        each.kinds().forEach(kind -> exercised.merge(kind, 1, Integer::sum));
+      }
+      return validator.uncheckedLiveness();
+    });
+    for (Case each : cases) {
+      assertThat(unchecked.contains(each.name())).as("listed as liveness:%n%s", each.definitions())
+          .isEqualTo(each.property().hasLiveness());
+    }
+  }
+
+  private void checkRefused(Model model) throws IOException {
+    LogProperties properties = new LogProperties(model, Set.of());
+    for (Case each : properties.refused()) {
+      TlcRun run = properties.write(directory, List.of(each));
+      List<TraceState> log = each.logs().getFirst();
+      assertThatThrownBy(() -> TraceValidator.load(run, Set.of(), validator -> validator.validate(log.iterator())),
+          "the form of the property must be refused%n%s", properties.describe(each, log))
+          .isInstanceOf(SpecErrorException.class)
+          .hasMessageContaining("this part of " + each.name() + " forbids states or steps");
+      each.kinds().forEach(kind -> exercised.merge(kind, 1, Integer::sum));
+    }
   }
 
   private void checkEdits(Model model) throws IOException {

@@ -94,6 +94,12 @@ record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr>
     return scope;
   }
 
+  Map<String, Value> stepScope(Map<String, Value> from, Map<String, Value> to) {
+    Map<String, Value> scope = Expr.with(constants, from);
+    to.forEach((name, value) -> scope.put(name + "'", value));
+    return scope;
+  }
+
   Map<String, Value> initial() {
     Map<String, Value> state = new HashMap<>();
     variables.forEach(variable -> state.put(variable.name, variable.initial.value(constants)));
@@ -158,10 +164,29 @@ record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr>
         Files.writeString(directory.resolve("Generated.cfg"), config() + checks)).withWorkers(1);
   }
 
+  /**
+   * Writes the module with one more variable, which starts with any value from 1 to {@code max} and keeps it. The
+   * actions are those of {@link #writeWithChoices}, so some have several successors.
+   */
+  TlcRun writeWithSelector(Path directory, String name, int max, String definitions, String checks) throws IOException {
+    Variable selector = new Variable(name, VariableType.COUNTER, Expr.literal(1), name + " \\in 1.." + max);
+    Model extended = new Model(seed, constants, quoted, assumptions,
+        Stream.concat(variables.stream(), Stream.of(selector)).toList(), actions);
+    TlcRun run = write(directory, "", checks);
+    Files.writeString(directory.resolve("Generated.tla"), extended.moduleWithChoices(definitions)
+        .replace("/\\ " + name + " = 1\n", "/\\ " + selector.typeInvariant + "\n"));
+    return run;
+  }
+
   /** Writes the module with the second parameter of each action as a choice inside that action. */
   TlcRun writeWithChoices(Path directory) throws IOException {
     TlcRun run = write(directory, "", "");
-    String module = module("");
+    Files.writeString(directory.resolve("Generated.tla"), moduleWithChoices(""));
+    return run;
+  }
+
+  private String moduleWithChoices(String definitions) {
+    String module = module(definitions);
     for (Action action : actions.stream().filter(each -> each.parameters.size() == 2).toList()) {
       Action outer = new Action(action.name, action.parameters.subList(0, 1), List.of(), Map.of());
       // TLC would turn a quantifier at the start of an action into a parameter.
@@ -171,8 +196,7 @@ record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr>
               "\n" + outer.head() + " == TRUE /\\ " + choice.replace(action.head(), "With" + action.head())
                   + "\nNext ==");
     }
-    Files.writeString(directory.resolve("Generated.tla"), module);
-    return run;
+    return module;
   }
 
   private String module(String definitions) {
