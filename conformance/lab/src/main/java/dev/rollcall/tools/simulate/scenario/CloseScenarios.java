@@ -12,7 +12,11 @@ import static dev.rollcall.tools.simulate.scenario.WorkKind.WORKER;
 import dev.rollcall.ActorId;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.tools.history.Application;
+import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.Name;
 import dev.rollcall.tools.simulate.cluster.BuilderOption;
+import dev.rollcall.tools.simulate.cluster.CloseCallers.Caller;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -127,6 +131,97 @@ final class CloseScenarios extends ClusterScript {
     member.take(kind, "x");
     member.on("stop x", () -> closeAndReturn(member));
     member.release("x");
+  }
+
+  /** A caller whose work has the name {@code own}, and other work of the given kind and name. */
+  private record Namesakes(Caller caller, Name own, WorkKind kind, String name) {
+    /** Returns the pairs that can run at once. An actor has one worker, and an election one callback at a time. */
+    static List<Namesakes> all() {
+      Name actor = Name.actor("x");
+      Name election = Name.election("x");
+      Name lock = Name.lock("x");
+      // A lock has two names: the one that the application gives it, and that of its election.
+      String ofLock = lock.id().value();
+      return Stream.of(of(Caller.OPEN, actor, "x", LEADER, JOB, LOCK), of(Caller.CLOSE, actor, "x", LEADER, JOB),
+          of(Caller.GAINED, election, "x", WORKER, JOB), of(Caller.LOST, election, "x", WORKER, JOB),
+          of(Caller.JOB, election, "x", WORKER, LEADER, JOB, LOCK), of(Caller.HOLDER, lock, "x", WORKER, JOB),
+          of(Caller.OPEN, Name.actor(ofLock), "x", LOCK), of(Caller.HOLDER, lock, ofLock, WORKER),
+          of(Caller.HOLDER, Name.lock("y"), "x", LOCK)).flatMap(pairs -> pairs).toList();
+    }
+
+    private static Stream<Namesakes> of(Caller caller, Name own, String name, WorkKind... kinds) {
+      return Stream.of(kinds).map(kind -> new Namesakes(caller, own, kind, name));
+    }
+  }
+
+  /** The threads of the caller and of the other work have the same name too. */
+  @Checks({EVERY_CALLER_LEAVES, CLOSE_WAITS_FOR_OTHER_WORK})
+  void close_waits_for_other_work_that_shares_the_caller_s_name() {
+    Namesakes pair = oneOf(Namesakes.all());
+    ScriptedMember n1 = closing(WORKER);
+    Runnable stopOther = () -> asNamesake(() -> n1.callback("stop other"));
+    if (pair.kind() == JOB) {
+      // It blocks before its stop callback, which would race with the caller's if both belong to one election.
+      n1.application().runJob(run().declare(pair.name(), JOB), () -> {
+        n1.job("other");
+        stopOther.run();
+      });
+      await(n1.saw("other"));
+    } else {
+      n1.take(pair.kind(), pair.name());
+    }
+    n1.block("stop other");
+
+    callFrom(n1, pair.caller(), pair.own(), () -> {
+      n1.on("stop " + pair.name(), stopOther::run);
+      n1.callback("close() begins");
+      asNamesake(() -> closeAndReturn(n1));
+    });
+    await(n1.saw("close() begins").and(n1.saw("stop other")));
+    keep(not(n1.saw("close() returns")).and(n1.isPrimary()).and(isAssigned(pair.own())), SOON);
+    n1.unblock("stop other");
+
+    await(n1.saw("close() returns").and(not(n1.isInView())));
+  }
+
+  /** Runs the code once. It bypasses {@link ScriptedMember#request}, which allows one kind of work for each name. */
+  private static void callFrom(ScriptedMember member, Caller caller, Name own, Runnable code) {
+    Application application = member.application();
+    Consumer<Method> call =
+        method -> member.call(method + " " + own, _ -> application.call(method, own, member.node()).future());
+    if (caller == Caller.CLOSE || caller == Caller.LOST) {
+      member.on("start " + own.given(),
+          () -> member.inBackground(() -> call.accept(own.isElection() ? Method.RESIGN : Method.DEACTIVATE)));
+      member.on("stop " + own.given(), code::run);
+    } else {
+      member.on("start " + own.given(), code::run);
+    }
+    switch (caller) {
+      case OPEN, CLOSE -> call.accept(Method.ACTIVATE);
+      case GAINED, LOST -> {
+        application.listen(own);
+        call.accept(Method.CAMPAIGN);
+      }
+      case JOB -> application.runJob(own, () -> member.job("own"));
+      case HOLDER -> member.lock(own.given()).acquire();
+      case LISTENER, STAGE -> throw new IllegalArgumentException("the " + caller + " has no name");
+    }
+  }
+
+  private static void asNamesake(Runnable code) {
+    Thread thread = Thread.currentThread();
+    String name = thread.getName();
+    thread.setName("namesake");
+    try {
+      code.run();
+    } finally {
+      thread.setName(name);
+    }
+  }
+
+  private Condition isAssigned(Name name) {
+    return new Condition("the store assigns the caller's " + name + " to a member",
+        () -> run().fleet().history().placement(name).host().filter(host -> !host.isReleased()).isPresent());
   }
 
   @Checks({EVERY_CALLER_LEAVES, CLOSE_WAITS_FOR_OTHER_WORK})
