@@ -3,6 +3,7 @@ package dev.rollcall.runtime.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,24 @@ class SupervisorTest {
     isFull.set(false);
 
     assertThat(threads.newThread(() -> {}).getName()).isEqualTo("worker");
+  }
+
+  /** The JDK's threads for asynchronous channels refuse it like this. */
+  @Test
+  void code_runs_on_a_thread_that_refuses_another_class_loader() throws Exception {
+    Supervisor supervisor = new Supervisor(_ -> {});
+    AtomicBoolean hasRun = new AtomicBoolean();
+    FutureTask<Throwable> call = new FutureTask<>(() -> supervisor.run(() -> hasRun.set(true)));
+
+    new Thread(call) {
+      @Override
+      public void setContextClassLoader(ClassLoader loader) {
+        throw new SecurityException("setContextClassLoader");
+      }
+    }.start();
+
+    assertThat(call.get()).isNull();
+    assertThat(hasRun).isTrue();
   }
 
   @Test
