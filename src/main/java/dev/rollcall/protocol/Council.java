@@ -44,7 +44,7 @@ public final class Council {
 
   /**
    * Returns whether the node may remain primary, that is, reaches at least half of its council. After an even split,
-   * neither half can elect a primary, and the half that has the primary keeps it.
+   * neither half can elect a primary, and the half that has the primary keeps it while its lease is valid.
    */
   public boolean mayStay(Reachability reachability) {
     return 2L * reached(reachability) >= nodes.size();

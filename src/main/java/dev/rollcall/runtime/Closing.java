@@ -145,6 +145,7 @@ final class Closing {
       if (work.runsOn(caller) && awaitOtherWork()) {
         work.releaseLocksOf(caller);
       }
+      // Releasing its locks changes this answer for a caller that only held locks, but not for a callback or job.
       if (work.runsOn(caller)) {
         finishEarly();
       } else {
@@ -152,6 +153,7 @@ final class Closing {
       }
     }
 
+    /** Waits for all work except that of closers, exiting threads and waiters. Closers would wait for each other. */
     private boolean awaitOtherWork() {
       int before = releases.get();
       return await(() -> {
@@ -162,6 +164,7 @@ final class Closing {
       }) && awaitHandover();
     }
 
+    /** Waits for the leave. Other closers do not end this wait, because they return and then finish their work. */
     private void awaitEnd() {
       boolean isHeldUp = await(() -> {
         wasDeadlocked = isDeadlocked();
@@ -288,7 +291,10 @@ final class Closing {
     return work.listenerThread().filter(this::isBlocked).isPresent();
   }
 
-  /** Returns whether the thread's work cannot end while the calling thread waits. That of other closers may end. */
+  /**
+   * Returns whether the thread's work cannot end while the calling thread waits: it is the caller, an exiting thread or
+   * a waiter. Other closers do not count, because they stop waiting once the leave is over.
+   */
   private boolean isBlocked(Thread thread) {
     return thread == Thread.currentThread() || JvmExit.blocks(thread) || waitsForCaller(thread);
   }
