@@ -1,6 +1,7 @@
 package dev.rollcall.runtime.membership;
 
 import dev.rollcall.Complaint;
+import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.StepOutcome;
@@ -92,7 +93,10 @@ public final class HeartbeatTask extends MemberTask {
 
   @Override
   public void addComplaints(List<Complaint> found) {
-    found.addAll(selfCheck.complaints());
+    // Only heartbeats end these issues, and a node that has left sends none.
+    if (member.lifecycle().nodeState() != NodeState.LEFT) {
+      found.addAll(selfCheck.complaints());
+    }
   }
 
   private void ended(long began, StepOutcome outcome) {
