@@ -116,6 +116,12 @@ public final class BalanceTask extends MemberTask {
     return Math.min(untilStatement, isBusy() ? Deadline.NEVER : deadline.left());
   }
 
+  /** A round reads again once it has its plan, which takes another run. */
+  @Override
+  protected boolean hasCompletedAttempt() {
+    return !placer.isDeliveryPending();
+  }
+
   private void beginAgainIn(Duration time) {
     comparesAll = false;
     placer.cancel();

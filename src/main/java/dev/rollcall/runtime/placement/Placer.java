@@ -149,6 +149,11 @@ final class Placer {
     return retry.isAhead() ? retry.left() : 0;
   }
 
+  /** Returns whether a plan has been asked for, and is neither delivered nor discarded. */
+  boolean isDeliveryPending() {
+    return receiver != null;
+  }
+
   /** Passes a finished plan to its receiver, and returns whether there was one. */
   boolean deliver() {
     Consumer<PlacementPlan> then = receiver;

@@ -205,10 +205,10 @@ class UnreadableKeysTest {
 
   /** A primary gives way at the very time that its report is due. */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void each_primary_reports_that_it_cannot_read_the_actors_of_a_failed_node(boolean hangs) {
+  @CsvSource({"placed, false", "placed, true", "epoch_floor, false"})
+  void each_primary_reports_that_it_cannot_read_the_actors_of_a_failed_node(String kind, boolean hangs) {
     startThree();
-    makeUnreadable("placed", hangs);
+    makeUnreadable(kind, hangs);
     fleet.node(1).crash();
 
     for (int term = 2; term <= 3; term++) {
@@ -218,6 +218,20 @@ class UnreadableKeysTest {
       Fleets.await(fleet, "the report", () -> unreadableAt(primary).contains("the actors that need a new host"),
           Fleets.timeouts(fleet, 1, 3));
     }
+  }
+
+  /** Each attempt first reads the loads, which succeeds, and then waits for the strategy. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_overloaded_host_reports_that_it_cannot_read_the_strategies(boolean hangs) {
+    FleetMember overloaded = start(builder -> builder.requiredActors(SHARDS).actorFactory((_, _) -> () -> {}));
+    start(builder -> builder.actorFactory((_, _) -> () -> {}));
+    makeUnreadable("strategies", hangs);
+
+    Fleets.await(fleet, "the report", () -> unreadableAt(overloaded).contains("the load of the hosts"), MINUTE);
+
+    heal();
+    Fleets.await(fleet, "the report ends", () -> unreadableAt(overloaded).isEmpty(), Fleets.polls(fleet, 5));
   }
 
   /** Only the poll that the failure detector shares with the waiters reads this key. */
