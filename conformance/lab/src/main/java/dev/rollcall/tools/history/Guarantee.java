@@ -57,6 +57,8 @@ public enum Guarantee {
   // When a part of the store fails
   /** Unreadable keys delay the failover of a role that does not need them by at most two leases. */
   READABLE_ROLES_FAIL_OVER(Kind.PROMISE),
+  /** A member whose reads of a kind of key keep failing reports {@code KEYS_UNREADABLE} after a failure timeout. */
+  UNREADABLE_KEYS_ARE_REPORTED(Kind.PROMISE),
   /**
    * While one kind of key has a fault, a member runs at most five times its idle transactions, however many names are
    * affected. Under other or further faults, including throttling, it runs at most twenty times as many. First attempts
@@ -253,7 +255,9 @@ public enum Guarantee {
   HEALTHY_KEEPS_LEASE(Kind.CHECK),
   /** No step that the liveness specification counts on stays enabled at a member that is able to take it. */
   FAIR_STEPS_ARE_TAKEN(Kind.CHECK),
-  /** A run needs a bounded number of tasks and transactions. */
+  /** At rest, each query of a member equals the store, and its health reports no fault of its link. */
+  QUERIES_EQUAL_THE_STORE(Kind.CHECK),
+  /** A run needs a bounded number of tasks, transactions and callbacks. */
   COMES_TO_REST(Kind.CHECK),
   /** After the faults, the cluster recovers within the bound for its slowest link. */
   RECOVERY(Kind.CHECK),

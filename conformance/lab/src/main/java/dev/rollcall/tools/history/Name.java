@@ -28,7 +28,7 @@ public record Name(boolean isElection, ActorId id) {
     return isLock() ? id.value().substring(LOCK_PREFIX.length()) : id.value();
   }
 
-  boolean isLock() {
+  public boolean isLock() {
     return isElection && id.value().startsWith(LOCK_PREFIX);
   }
 

@@ -286,7 +286,8 @@ class MembersStageTest {
         Builds.answering("primary", real -> _ -> Optional.of(new PrimaryInfo(NodeId.of("n1"), 1, 1, Instant.EPOCH)));
     Schedule leave = LastingFaults.all().get("a lasting 1:1 split with 1 vote and a leave of n2");
 
-    assertThat(new Simulation(leave, remembers, false).run().broken()).containsExactly("DepartedNodeNamesNoPrimary");
+    assertThat(new Simulation(leave, remembers, false).run().broken())
+        .containsExactly("DepartedNodeNamesNoPrimary", "QueriesEqualTheStore");
   }
 
   @Test
@@ -335,5 +336,22 @@ class MembersStageTest {
     Schedule idle = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(1), List.of());
 
     assertThat(new Simulation(idle, spinning, false).run().broken()).contains("ComesToRest");
+  }
+
+  @Test
+  void a_task_that_never_ends_fails_instead_of_hanging() {
+    MemberBuild endless = assembly -> {
+      MemberBuild.Started real = MemberActions.STANDARD.start(assembly);
+      assembly.platform().closer().execute(() -> {
+        while (true) {
+          real.api().leaseLeft();
+        }
+      });
+      return real;
+    };
+    Schedule idle = new Schedule(1, 1, MembershipConfig.DEFAULT, false, Duration.ofSeconds(1), List.of());
+
+    assertThat(new Simulation(idle, endless, false).run().violations()).first().asString()
+        .startsWith("ComesToRest: a task of n1 does not end").contains("leaseLeft (RunningMember.java:");
   }
 }

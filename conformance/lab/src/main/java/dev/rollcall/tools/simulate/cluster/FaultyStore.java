@@ -113,7 +113,7 @@ public final class FaultyStore implements Store, DelayedStore.Timer {
 
   private Transaction begin(long deadline, Supplier<Transaction> opener) {
     transactions++;
-    fleet.onWork();
+    fleet.budget().spend();
     if (!late.isEmpty()) {
       List.copyOf(late).forEach(this::commitLate);
     }

@@ -57,13 +57,13 @@ public final class Fleet {
   private final Map<NodeId, FleetMember> byNode = new HashMap<>();
   private final FleetNetwork network = new FleetNetwork(this);
   private final FleetElections elections = new FleetElections(this);
+  private final WorkBudget budget = new WorkBudget(this);
   private final List<Runnable> afterEachRun = new ArrayList<>();
   private final Map<InjectedFault, Long> injectedFaults = new EnumMap<>(InjectedFault.class);
   private final Map<String, Long> performed = new HashMap<>();
   private final Set<BuilderOption> defaults = EnumSet.noneOf(BuilderOption.class);
   private BiConsumer<FleetMember, String> afterEachStep = (member, action) -> {};
   private BiConsumer<FleetMember, FaultyStore.Change> afterEachCommit = (member, change) -> {};
-  private Runnable afterEachWork = () -> {};
   private MemberMetrics metrics = MemberMetrics.NONE;
   private Optional<Duration> journalRetention = Optional.empty();
   private BiFunction<NodeId, Duration, MemberBuild> builds = (node, time) -> MemberActions.STANDARD;
@@ -413,17 +413,12 @@ public final class Fleet {
     afterEachCommit.accept(member, change);
   }
 
-  /** Registers an action to be called for each task and each transaction of any member. */
-  public void afterEachWork(Runnable action) {
-    afterEachWork = action;
-  }
-
-  void onWork() {
-    afterEachWork.run();
+  public WorkBudget budget() {
+    return budget;
   }
 
   public void onRun() {
-    onWork();
+    budget.spend();
     for (int i = 0; i < afterEachRun.size(); i++) {
       afterEachRun.get(i).run();
     }

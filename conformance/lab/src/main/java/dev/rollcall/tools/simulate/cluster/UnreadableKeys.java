@@ -93,6 +93,16 @@ public final class UnreadableKeys {
     return includesAny(NEEDED_TO_REJOIN);
   }
 
+  /** Returns a kind of key on which a read of the range fails. */
+  Optional<String> kindIn(KeyRange read) {
+    return !overlaps(read) ? Optional.empty() : KINDS.keySet().stream()
+        .filter(kind -> overlap(read, KINDS.get(kind)) && overlaps(KINDS.get(kind))).findFirst();
+  }
+
+  private static boolean overlap(KeyRange one, KeyRange other) {
+    return one.contains(other.begin()) || other.contains(one.begin());
+  }
+
   private boolean includesAny(Set<String> kinds) {
     return !faults.isEmpty() && kinds.stream().map(KINDS::get).anyMatch(this::overlaps);
   }
@@ -116,7 +126,7 @@ public final class UnreadableKeys {
       @Override
       public void range(KeyRange range, int limit) {
         faults.forEach((down, fault) -> {
-          if (range.contains(down.begin()) || down.contains(range.begin())) {
+          if (overlap(range, down)) {
             met.add(fault);
           }
         });

@@ -9,6 +9,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.doctor.Eviction;
 import dev.rollcall.migration.StepGroup;
 import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.runtime.dispatch.Events;
 import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.memory.DelayedStore.Latency;
@@ -38,6 +39,8 @@ import java.util.function.Consumer;
  */
 abstract class ScriptedProcess {
   private static final Latency STALLED = new Latency(MembershipConfig.DEFAULT.leaseDuration(), Duration.ZERO);
+  /** Several times the listener's queue, which some scripts fill. */
+  private static final int MAX_CALLBACKS = 5 * Events.MAX_PENDING;
 
   private final ScenarioRun run;
   private final FleetMember machine;
@@ -61,6 +64,10 @@ abstract class ScriptedProcess {
       return;
     }
     invoked.add(name);
+    if (invoked.size() > MAX_CALLBACKS) {
+      run.fleet().budget().abort("the series of callbacks does not end: " + this + " has had over " + MAX_CALLBACKS
+          + ", and the latest is \"" + name + "\"");
+    }
     run.log("  " + this + " " + name + (blocked.containsKey(name) ? ", which blocks" : ""));
     if (blocked.containsKey(name)) {
       threads().join(blocked.get(name));

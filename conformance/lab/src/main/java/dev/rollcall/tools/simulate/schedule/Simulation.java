@@ -23,6 +23,7 @@ import dev.rollcall.tools.simulate.cluster.FleetInvariants;
 import dev.rollcall.tools.simulate.cluster.FleetMember;
 import dev.rollcall.tools.simulate.cluster.InjectedFault;
 import dev.rollcall.tools.simulate.cluster.MemberBuild;
+import dev.rollcall.tools.simulate.cluster.QueryCheck;
 import dev.rollcall.tools.simulate.cluster.SimulatedObserver;
 import dev.rollcall.tools.simulate.cluster.SimulatedProbes;
 import dev.rollcall.tools.simulate.cluster.Violation;
@@ -82,9 +83,8 @@ public final class Simulation {
   private FleetTrace trace;
   private final Map<ScheduledAction, Long> done = new TreeMap<>();
   private Set<Long> states = Set.of();
-  private boolean isAborted;
+  private Optional<String> wrongAnswer = Optional.empty();
   private int idle;
-  private long work;
   private Duration healedAt;
   private Duration recoveredSince;
   /**
@@ -130,7 +130,8 @@ public final class Simulation {
     fleet.checkRetries();
     FairnessCheck.watch(fleet, build.fairSteps());
     fleet.afterEachRun(this::runDoctor);
-    fleet.afterEachWork(this::spendBudget);
+    fleet.budget()
+        .limit(() -> BASE_BUDGET + BUDGET_PER_SECOND * fleet.members().size() * (time.nowNanos() / 1_000_000_000));
     this.clients = new FencedClients(fleet, schedule.seed());
     this.steps = new ScheduleSteps(fleet);
   }
@@ -191,7 +192,7 @@ public final class Simulation {
 
   public SimulationResult run() {
     SimulationResult result = runWithoutShutdown();
-    if (!isAborted) {
+    if (!fleet.budget().isExceeded()) {
       fleet.shutDown();
     }
     return result;
@@ -211,21 +212,15 @@ public final class Simulation {
       SimulationResult.Recovery recovery = awaitRecovery();
       fleet.applications().ifPresent(this::awaitRest);
       awaitObservers();
+      if (recovery.took().isPresent()) {
+        wrongAnswer = QueryCheck.findWrongAnswer(fleet, fleet::passUntil);
+      }
       return result(recovery);
     } catch (IllegalStateException e) {
-      if (!isAborted) {
+      if (!fleet.budget().isExceeded()) {
         throw e;
       }
       return result(new SimulationResult.Recovery(bound(), Optional.empty(), "the run was ended"));
-    }
-  }
-
-  private void spendBudget() {
-    if (++work > BASE_BUDGET + BUDGET_PER_SECOND * fleet.members().size() * (time.nowNanos() / 1_000_000_000)) {
-      String why = "the members have run " + work + " tasks and transactions, which exceeds the budget";
-      isAborted = true;
-      fleet.violated(Guarantee.COMES_TO_REST, why);
-      time.abort(new IllegalStateException(why));
     }
   }
 
@@ -240,7 +235,7 @@ public final class Simulation {
     clients.checkRegisters();
     List<Violation> violations = new ArrayList<>(fleet.violations());
     invariants.damage().ifPresent(violations::add);
-    steps.firstLoss().filter(_ -> !isAborted).ifPresent(loss -> {
+    steps.firstLoss().filter(_ -> !fleet.budget().isExceeded()).ifPresent(loss -> {
       // No safety property survives a loss of commits. Once the cluster has recovered, they must all hold again.
       violations.removeIf(violation -> violation.at().compareTo(loss) >= 0);
       fleet.forgetViolations();
@@ -248,6 +243,7 @@ public final class Simulation {
       time.pass(config.leaseDuration());
       violations.addAll(afterwards.violations());
     });
+    wrongAnswer.ifPresent(why -> violations.add(new Violation(time.now(), Guarantee.QUERIES_EQUAL_THE_STORE, why)));
     if (!recovery.isWithin(recovery.bound())) {
       violations.add(new Violation(time.now(), Guarantee.RECOVERY, recovery.toString()));
     }

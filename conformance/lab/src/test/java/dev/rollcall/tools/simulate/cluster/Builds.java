@@ -23,6 +23,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.forwarding.ForwardingStore;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -129,9 +130,13 @@ public final class Builds {
   }
 
   public static <T> T replacing(Class<T> type, T target, String name, Function<Object[], Object> replacement) {
+    return replacing(type, target, method -> method.getName().equals(name), replacement);
+  }
+
+  static <T> T replacing(Class<T> type, T target, Predicate<Method> which, Function<Object[], Object> replacement) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
       try {
-        return method.getName().equals(name) ? replacement.apply(args) : method.invoke(target, args);
+        return which.test(method) ? replacement.apply(args) : method.invoke(target, args);
       } catch (InvocationTargetException e) {
         throw e.getCause();
       }

@@ -1,8 +1,10 @@
 package dev.rollcall.tools.simulate.scenario;
 
+import static dev.rollcall.Complaint.Code.KEYS_UNREADABLE;
 import static dev.rollcall.tools.history.Guarantee.EPOCHS_RISE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
@@ -19,8 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -155,6 +160,51 @@ class GuaranteeScenariosTest {
         GuaranteeScenario.of(Undecodable::new).get(0).run(MemberActions.STANDARD, 0).failure().orElseThrow();
 
     assertThat(failure.details()).startsWith("Doctor: the stored value of ").contains("n1 cannot be decoded: ");
+  }
+
+  @Test
+  void an_endless_series_of_callbacks_fails_a_scenario_with_a_short_timeline() {
+    MemberBuild endless = Builds.withListener(real -> Builds.replacing(MembershipListener.class, real, "joined", _ -> {
+      while (true) {
+        real.missed(0);
+      }
+    }));
+
+    GuaranteeScenario.Outcome outcome = GuaranteeScenario.named("MembershipConsistency").getFirst().run(endless, 0);
+
+    assertThat(outcome.failure().orElseThrow().details())
+        .startsWith("ComesToRest: the series of callbacks does not end").endsWith("\"missed 0\"");
+    assertThat(outcome.timeline()).hasSizeLessThan(20).last().asString().endsWith("n1 missed 0");
+  }
+
+  @Test
+  void a_follower_that_names_no_primary_fails_at_rest() {
+    MemberBuild namesOnlyItself =
+        Builds.answering("primary", real -> _ -> real.api().primary().filter(_ -> real.api().isPrimary()));
+
+    assertThat(failureOf("MembershipConsistency", namesOnlyItself).details())
+        .matches("QueriesEqualTheStore: at rest, primary\\(\\) of n\\d is Optional.empty, but should be .+");
+  }
+
+  /** The rule judges only the kinds that a member keeps reading, so the scenario must last long enough for each. */
+  @Test
+  @Tag("slow")
+  void a_member_that_never_reports_unreadable_keys_fails_for_each_kind_that_it_needs() {
+    MemberBuild silent = Builds.answering("health", real -> _ -> Builds.with(real.api().health(), "complaints",
+        real.api().health().complaints().stream().filter(issue -> issue.code() != KEYS_UNREADABLE).toList()));
+    GuaranteeScenario scenario =
+        GuaranteeScenario.named("one_unreadable_kind_of_key_stops_only_the_roles_that_need_it").getFirst();
+
+    List<String> failures = LongStream.range(0, scenario.run(silent, 0).variants())
+        .mapToObj(seed -> scenario.run(silent, seed))
+        .filter(outcome -> outcome.violated().equals(Optional.of(Guarantee.UNREADABLE_KEYS_ARE_REPORTED)))
+        .map(outcome -> outcome.failure().orElseThrow().details()).toList();
+
+    // Only a primary reads these, and it gives way when its report is due. UnreadableKeysTest covers that report.
+    Set<String> ofThePrimary = Set.of("placed", "epoch_floor");
+    assertThat(Stream.of(UnreadableKeyScenarios.NEEDED_BY_ACTORS, UnreadableKeyScenarios.NEEDED_BY_ELECTIONS)
+        .flatMap(Set::stream).filter(kind -> !ofThePrimary.contains(kind)))
+        .allSatisfy(kind -> assertThat(failures).as(kind).anyMatch(text -> text.contains("read \"" + kind + "\"")));
   }
 
   @Test

@@ -34,7 +34,8 @@ class CommittedLeaseTest {
       fleet.time().at(Duration.ofSeconds(seconds).toNanos(),
           () -> samples.add(fleet.members().get(0).simulated().lease().isValid()));
     }
-    assertThat(simulation.run().violations()).isEmpty();
+    assertThat(simulation.run().violations()).as("the denial itself is the only fault")
+        .allMatch(violation -> violation.why().startsWith("at rest, leaseLeft()"));
     return samples;
   }
 
