@@ -30,6 +30,7 @@ import dev.rollcall.tools.simulate.cluster.VirtualTime;
 import dev.rollcall.tools.simulate.scenario.GuaranteeScenario;
 import dev.rollcall.tools.simulate.scenario.GuaranteeScenario.Outcome;
 import dev.rollcall.tools.simulate.schedule.LastingFaults;
+import dev.rollcall.tools.simulate.schedule.RecoverySchedules;
 import dev.rollcall.tools.simulate.schedule.Schedule;
 import dev.rollcall.tools.simulate.schedule.ScheduleFile;
 import dev.rollcall.tools.simulate.schedule.ScheduleGenerator;
@@ -65,8 +66,9 @@ import java.util.stream.Stream;
 
 /**
  * The stage "members" of {@code scripts/verify}. It runs whole members through a schedule for each witness trace, the
- * {@link LastingFaults}, and fixed random schedules. Runs with the journal are validated against the specification.
- * Runs without it cover group commit, which the journal disables. It also runs each {@link GuaranteeScenario}.
+ * {@link LastingFaults}, the {@link RecoverySchedules}, and fixed random schedules. Runs with the journal are validated
+ * against the specification. Runs without it cover group commit, which the journal disables. It also runs each
+ * {@link GuaranteeScenario}.
  */
 public final class MembersStage implements SimulationStage {
   private static final int NODES = 4;
@@ -182,6 +184,9 @@ public final class MembersStage implements SimulationStage {
       jobs.add(() -> run("a leave during starts, seed " + seed, WorkerSchedules.leave(seed), false));
       jobs.add(() -> run("a loss of commits, seed " + seed, WorkerSchedules.loss(seed), false));
     });
+    IntStream.rangeClosed(1, testsUpperLayers ? seedsOfEachScenario(seeds) : 0)
+        .forEach(seed -> RecoverySchedules.all(seed).forEach((fault, schedule) -> jobs
+            .add(() -> run(fault + " on a distant store, seed " + seed, schedule, false))));
     lasting.forEach((name, schedule) -> jobs.add(() -> run(name, schedule, false)));
     traces.forEach(trace -> jobs.add(() -> run(trace)));
     List<Run> runs;
@@ -229,8 +234,12 @@ public final class MembersStage implements SimulationStage {
             .filter(each -> each.isQuick() || options.set() != ModelSet.QUICK).toList();
   }
 
+  private static int seedsOfEachScenario(int seeds) {
+    return Math.min(seeds / SEEDS_PER_SCENARIO_SEED, MAX_SCENARIO_SEEDS);
+  }
+
   private List<Outcome> play(List<GuaranteeScenario> scenarios, int seeds, VerifyOptions options, Progress shown) {
-    int seedsEach = Math.min(seeds / SEEDS_PER_SCENARIO_SEED, MAX_SCENARIO_SEEDS);
+    int seedsEach = seedsOfEachScenario(seeds);
     List<Supplier<List<Outcome>>> jobs = new ArrayList<>();
     scenarios.forEach(scenario -> jobs.add(() -> scenario.runVariants(build, seedsEach)));
     return SimulationRuns.inParallel(SimulationRuns.THREADS_PER_PROCESSOR * options.threads(), jobs,
