@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.prove.Prover.UnprovableException;
-import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Value;
 import java.io.IOException;
@@ -126,11 +125,7 @@ class FalseInvariantsTest {
         Step == x' = x + 1 /\\ UNCHANGED y
         Zero == y = 0
         Spec == x = 0 /\\ y = 0 /\\ [][Step]_x
-        """, "INVARIANTS Type Zero")).isInstanceOf(SpecErrorException.class).hasMessageContaining("the variable y");
-
-    // A proof must not depend on the refusal, which rests on a warning of TLC.
-    TlcRun run = TlcRun.of(directory.resolve("Spec.tla"), directory.resolve("Spec.cfg")).withoutRefusals();
-    assertThatThrownBy(() -> Prover.prove(run, 1, (done, all) -> {})).isInstanceOf(UnprovableException.class)
+        """, "INVARIANTS Type Zero")).isInstanceOf(UnprovableException.class)
         .hasMessageContaining("lets y change at any time");
   }
 
