@@ -8,6 +8,7 @@ import dev.rollcall.Complaint;
 import dev.rollcall.Election;
 import dev.rollcall.Fence;
 import dev.rollcall.MemberHealth;
+import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeDetails;
 import dev.rollcall.NodeId;
@@ -152,7 +153,12 @@ public final class QueryCheck {
   /** Latency does not end with the faults. A link beyond the manual's limit causes health issues and timeouts. */
   private boolean isLinkFastEnough() {
     return member.latency().readVersion().isZero()
-        && member.latency().roundTrip().multipliedBy(12).compareTo(member.config().leaseDuration()) <= 0;
+        && member.latency().roundTrip().compareTo(longestRoundTrip(member.config())) <= 0;
+  }
+
+  /** The limit that {@code docs/deploying.md} states. */
+  public static Duration longestRoundTrip(MembershipConfig config) {
+    return config.leaseDuration().dividedBy(12);
   }
 
   private void askActors() {

@@ -4,6 +4,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.tools.simulate.cluster.QueryCheck;
 import dev.rollcall.tools.simulate.schedule.Schedule.Entry;
 import dev.rollcall.tools.simulate.schedule.Schedule.Members;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import java.util.Map;
  */
 public final class RecoverySchedules {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
-  private static final Latency DISTANT = new Latency(CONFIG.leaseDuration().dividedBy(12), Duration.ZERO);
+  private static final Latency DISTANT = new Latency(QueryCheck.longestRoundTrip(CONFIG), Duration.ZERO);
   private static final Members HOSTS = new Members(Members.DEFAULT.forgetAfter(), true, List.of());
   private static final List<NodeId> N1 = List.of(NodeId.of("n1"));
   /** By now, the initial members have joined. */
