@@ -168,6 +168,24 @@ class JoinTaskTest {
     assertThat(n2.driver().health().isHealthy()).isTrue();
   }
 
+  @Test
+  void a_member_that_leaves_during_an_outage_reports_it_only_if_it_joins_again() {
+    HookedLink link = new HookedLink(store);
+    link.cut();
+    ManualMember n1 = new ManualMember("n1", link);
+    n1.driver().join();
+    n1.advance(POLL);
+    assertThat(n1.driver().health().storeReachable()).isFalse();
+    CompletableFuture<Void> left = n1.driver().leave();
+    n1.advance(TICK);
+    assertThat(left).isCompleted();
+    assertThat(n1.driver().health().storeReachable()).isTrue();
+    assertThat(n1.driver().health().complaints()).isEmpty();
+    n1.driver().join();
+    n1.advance(TICK);
+    assertThat(n1.driver().health().storeReachable()).isFalse();
+  }
+
   @ParameterizedTest
   @CsvSource({"JOINING,true", "ACTIVE,true", "LEAVING,true", "JOINING,false", "ACTIVE,false", "LEAVING,false"})
   void a_second_process_with_the_same_node_id_reports_that_it_waits_for_the_first(NodeState state, boolean beats) {
