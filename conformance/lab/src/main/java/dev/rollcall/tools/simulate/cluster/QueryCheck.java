@@ -71,12 +71,13 @@ public final class QueryCheck {
   }
 
   /**
-   * Asks all members, and describes an answer that stays wrong.
+   * Asks the members, and describes an answer that stays wrong.
    *
    * @param passUntil lets virtual time pass until the condition holds, but at most for the given time
    */
-  public static Optional<String> findWrongAnswer(Fleet fleet, BiConsumer<BooleanSupplier, Duration> passUntil) {
-    List<QueryCheck> checks = fleet.members().stream().filter(FleetMember::isRunning).map(QueryCheck::new).toList();
+  public static Optional<String> findWrongAnswer(List<FleetMember> members,
+      BiConsumer<BooleanSupplier, Duration> passUntil) {
+    List<QueryCheck> checks = members.stream().filter(FleetMember::isRunning).map(QueryCheck::new).toList();
     checks.forEach(check -> check.process.threads().start("queries", check::askUntilRight));
     passUntil.accept(() -> checks.stream().allMatch(check -> check.wrong.isEmpty()),
         checks.stream().map(QueryCheck::maxLag).max(Duration::compareTo).orElse(Duration.ZERO));

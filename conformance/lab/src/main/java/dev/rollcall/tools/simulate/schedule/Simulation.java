@@ -213,7 +213,10 @@ public final class Simulation {
       fleet.applications().ifPresent(this::awaitRest);
       awaitObservers();
       if (recovery.took().isPresent()) {
-        wrongAnswer = QueryCheck.findWrongAnswer(fleet, fleet::passUntil);
+        // A member that has left cannot notice that the store has lost its leave.
+        List<FleetMember> asked =
+            fleet.members().stream().filter(member -> steps.firstLoss().isEmpty() || !member.hasLeft()).toList();
+        wrongAnswer = QueryCheck.findWrongAnswer(asked, fleet::passUntil);
       }
       return result(recovery);
     } catch (IllegalStateException e) {

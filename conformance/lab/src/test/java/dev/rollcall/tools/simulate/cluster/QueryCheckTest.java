@@ -57,7 +57,7 @@ class QueryCheckTest {
     member.api().actors().activate(ActorId.of("cart"));
     member.api().election("reports").campaign();
     fleet.time().pass(Duration.ofSeconds(1));
-    return QueryCheck.findWrongAnswer(fleet, (holds, atMost) -> fleet.passUntil(holds, atMost, atMost));
+    return QueryCheck.findWrongAnswer(fleet.members(), (holds, atMost) -> fleet.passUntil(holds, atMost, atMost));
   }
 
   @Test

@@ -116,6 +116,15 @@ class LostCommitsTest {
     assertThat(new Simulation(schedule, MemberActions.STANDARD, false).run().broken()).contains("RunsWherePlaced");
   }
 
+  @Test
+  void a_member_need_not_notice_that_its_leave_was_lost() {
+    Duration at = Duration.ofSeconds(20);
+    List<Entry> entries = List.of(new Entry(at, ScheduledAction.LOSE_COMMITS, List.of(), LEASE),
+        new Entry(at.plusSeconds(1), ScheduledAction.NODE_LEAVE, List.of(NodeId.of("n1")), null));
+    Schedule schedule = new Schedule(1, 3, MembershipConfig.DEFAULT, false, at.plus(LEASE.multipliedBy(2)), entries);
+    assertThat(new Simulation(schedule, MemberActions.STANDARD, false).run().violations()).isEmpty();
+  }
+
   static LongStream seeds() {
     return LongStream.rangeClosed(1, Long.getLong("losses", 8));
   }
